@@ -27,10 +27,7 @@ pub(crate) fn predict(
     if matches!(old, [cib] if FileKind::is_read_as_cib(cib)) {
         files.extend(new.iter().filter(|file| !FileKind::is_read_as_cib(file)));
     }
-    let sources: Vec<_> = files
-        .into_iter()
-        .cloned()
-        .collect();
+    let sources: Vec<_> = files.into_iter().cloned().collect();
     if old.is_empty() || have_same_texts(&sources, new) {
         return None;
     }

@@ -47,7 +47,7 @@ pub use gate::DrillGate;
 #[cfg(feature = "html")]
 pub use html::html;
 #[cfg(feature = "html")]
-pub(crate) use html::{outage_causes, predicts_outage, verdict_and_table};
+pub(crate) use html::{outage_causes, verdict_and_table};
 pub use json::json;
 #[cfg(feature = "cli")]
 pub(crate) use json::json_with_outcome;

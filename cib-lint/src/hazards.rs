@@ -184,18 +184,27 @@ impl ChangeReview {
 
         let sources = [old, new].map(|file| [slice::from_ref(&file.source), related].concat());
         let sources = sources.each_ref().map(Vec::as_slice);
-        build::load_analysed(sources, [Some(old), Some(new)], NewSide::Change, linter, |old, new| {
-            let diff = match diff {
-                Some(diff) => diff,
-                None => compare(old, new, FailoverCheck::AllChanges, linter)?,
-            };
-            Ok(Self::of_sides(old, new, diff, linter))
-        })
+        build::load_analysed(
+            sources,
+            [Some(old), Some(new)],
+            NewSide::Change,
+            linter,
+            |old, new| {
+                let diff = match diff {
+                    Some(diff) => diff,
+                    None => compare(old, new, FailoverCheck::AllChanges, linter)?,
+                };
+                Ok(Self::of_sides(old, new, diff, linter))
+            },
+        )
     }
 
     fn of_sides(old: &Side<'_, '_>, new: &Side<'_, '_>, diff: Diff, linter: &Linter) -> Self {
         // Without a time, no failure has expired.
-        let now = linter.config().now.unwrap_or(DateTime::from_epoch_seconds(0));
+        let now = linter
+            .config()
+            .now
+            .unwrap_or(DateTime::from_epoch_seconds(0));
         let comparison = Comparison::new(old, new, diff, linter);
 
         let clusters = [old.project.cluster, new.project.cluster];

@@ -165,7 +165,11 @@ impl Linter {
     }
 
     /// Like [`report_only`](Self::report_only). `analysed` is as in [`lint_analysed`](Self::lint_analysed).
-    pub(crate) fn report_of(&self, sources: &[SourceFile], analysed: Option<&AnalysedFile>) -> Report {
+    pub(crate) fn report_of(
+        &self,
+        sources: &[SourceFile],
+        analysed: Option<&AnalysedFile>,
+    ) -> Report {
         let mut review = self.lint_findings_only(sources, analysed);
         review.add_previews(self.previews(&review, 0, sources, analysed));
         review.report
@@ -173,7 +177,11 @@ impl Linter {
 
     /// Runs the rules, and applies the allows. The findings have their proposals, but no causes, and the nodes get no verdicts.
     /// `analysed` is as in [`lint_analysed`](Self::lint_analysed).
-    pub(crate) fn lint_findings_only(&self, sources: &[SourceFile], analysed: Option<&AnalysedFile>) -> Review {
+    pub(crate) fn lint_findings_only(
+        &self,
+        sources: &[SourceFile],
+        analysed: Option<&AnalysedFile>,
+    ) -> Review {
         let all = self.find_all(sources, analysed, PassOptions::ONLY_FINDINGS);
         self.apply_settings(all, sources)
     }
@@ -185,7 +193,11 @@ impl Linter {
 
     /// Like [`lint_with_verdicts`](Self::lint_with_verdicts). `analysed` is the result of [`analyse`](Self::analyse) for
     /// these sources.
-    pub(crate) fn lint_analysed(&self, sources: &[SourceFile], analysed: Option<&AnalysedFile>) -> Review {
+    pub(crate) fn lint_analysed(
+        &self,
+        sources: &[SourceFile],
+        analysed: Option<&AnalysedFile>,
+    ) -> Review {
         let all = self.find_all(sources, analysed, PassOptions::REVIEW);
         self.apply_settings(all, sources)
     }

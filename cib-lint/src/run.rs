@@ -184,7 +184,9 @@ impl<'r, W: Workers> Run<'r, W> {
         let jobs = self.files.jobs();
         let previews = self.workers.map(Step::Preview, &jobs, |job| {
             let analysed = self.analysed.as_ref();
-            let previews = job.linter.previews(&self.review, job.first_file, job.sources, analysed);
+            let previews = job
+                .linter
+                .previews(&self.review, job.first_file, job.sources, analysed);
             self.end_step(job.sources);
             previews
         });
@@ -198,9 +200,13 @@ impl<'r, W: Workers> Run<'r, W> {
         let refusals = self.workers.map(Step::Verify, &jobs, |job| {
             let mut refusals = Vec::new();
             for (file, source) in (job.first_file..).zip(job.sources) {
-                let refused = job
-                    .linter
-                    .refused_fixes(&self.review, file, source, job.sources, self.analysed.as_ref());
+                let refused = job.linter.refused_fixes(
+                    &self.review,
+                    file,
+                    source,
+                    job.sources,
+                    self.analysed.as_ref(),
+                );
                 refusals.extend(refused.map(|refused| (file, refused)));
             }
             self.end_step(job.sources);

@@ -33,7 +33,9 @@ mod timeouts;
 mod units;
 
 pub use agent::catalogue::reload::is_reloadable;
-pub(crate) use agent::catalogue::{AgentCorrection, agent_corrections, original_agent};
+pub(crate) use agent::catalogue::{
+    AgentCorrection, agent_corrections, original_agent, shared_agent,
+};
 pub use agent::catalogue::{
     ReadByAnyAgent, agent, agent_names, packages_of_agent, read_by_any_agent,
 };

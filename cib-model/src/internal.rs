@@ -137,7 +137,6 @@ pub use crate::readers::{
     shell::prompt::has_prompt,
 };
 pub use crate::resolved::sbd::sbd_values;
-pub use crate::schema::judgement::ValidationCache;
 pub use crate::secrets::exit_reasons::{mask_log_message, secret_values, without_secrets};
 pub use crate::secrets::hidden::{part_of, without_password};
 #[cfg(feature = "simulation")]

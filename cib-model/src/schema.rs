@@ -19,7 +19,7 @@ mod fold;
 mod grammar;
 mod guess;
 mod ids;
-pub(crate) mod judgement;
+mod judgement;
 mod reading;
 mod validate;
 mod versions;

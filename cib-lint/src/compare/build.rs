@@ -43,16 +43,17 @@ impl DiffReport {
         linter: &Linter,
     ) -> Result<Self, CompareError> {
         let [old, new] = [old, new].map(|side| whole::joined(side, linter.config()));
-        Self::between(&old, &new, NewSide::Change, linter)
+        Self::between([&old, &new], None, NewSide::Change, linter)
     }
 
+    /// `analysed` is the old XML file, if an earlier step has read it with the same files and settings.
     pub(super) fn between(
-        old: &[SourceFile],
-        new: &[SourceFile],
+        sides: [&[SourceFile]; 2],
+        analysed: Option<&AnalysedFile>,
         kind: NewSide,
         linter: &Linter,
     ) -> Result<Self, CompareError> {
-        load(old, new, kind, linter, |old, new| {
+        load_analysed(sides, [analysed, None], kind, linter, |old, new| {
             let options = old.with_files(new, linter.config().diff_options());
             let mut diff = old.compare(new, &options)?;
             verify_causes(
@@ -143,7 +144,10 @@ impl Comparison {
             quorum,
             advice_for_votes,
         } = regressions;
-        worse.splice(..0, harms::stops_by_hand(old, new, &linter.config().diff_options()));
+        worse.splice(
+            ..0,
+            harms::stops_by_hand(old, new, &linter.config().diff_options()),
+        );
         let (changes, state) = diff
             .changes
             .split_at(diff.changes.partition_point(|it| !it.is_state));

@@ -64,7 +64,7 @@ impl DiffReport {
             .iter()
             .chain(new)
             .any(|source| Play::of(source).is_some_and(|play| play.files.len() > 1));
-        Self::between(old, new, kind, linter).map_err(|error| match error {
+        Self::between([old, new], None, kind, linter).map_err(|error| match error {
             CompareError::Unreadable(_) if is_joined => {
                 CompareError::Unreadable(unreadable_parts(main_name(new)))
             }

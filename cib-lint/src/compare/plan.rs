@@ -8,7 +8,7 @@ use super::files::changed_files;
 use super::patch_gate::PatchHarms;
 use super::side::NewSide;
 use super::{CompareError, DiffReport, build, damage, outdated, rows, script};
-use crate::linter::Linter;
+use crate::linter::{Linter, whole};
 use crate::report::identity::Identity;
 use crate::text::phrases::{line, name};
 use crate::text::terminal::wrap_words;
@@ -94,7 +94,11 @@ pub(crate) fn reviewed_plan(
         }
 
         let cib = old.project.cluster.cib;
-        let mut report = DiffReport::new(old_files, std::slice::from_ref(&plan.result), linter)?;
+        let sides = [
+            &whole::joined(old_files, linter.config()),
+            std::slice::from_ref(&plan.result),
+        ];
+        let mut report = DiffReport::between(sides, old.project.analysed, NewSide::Change, linter)?;
         if report.has_changes() {
             report.outdated = outdated::note(cib, new.project.cluster.cib);
         }

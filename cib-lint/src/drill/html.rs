@@ -21,15 +21,12 @@ pub fn html(report: &DrillReport, out: &mut dyn Write) -> io::Result<()> {
     out.write_all(part.into_string().as_bytes())
 }
 
-/// Returns the worst result as a phrase, and the tables without a heading.
-pub(crate) fn verdict_and_table(report: &DrillReport) -> (Html, Html) {
+/// Returns the worst result as a phrase, and the tables without a heading. Also returns whether that result is an outage,
+/// or a recovery that is not correct.
+pub(crate) fn verdict_and_table(report: &DrillReport) -> ((Html, Html), bool) {
     let overview = Overview::new(report);
-    (span(&overview.verdict), tables(&overview))
-}
-
-/// Returns whether the worst result is an outage, or a recovery that is not correct.
-pub(crate) fn predicts_outage(report: &DrillReport) -> bool {
-    Overview::new(report).worst <= Severity::Risk
+    let parts = (span(&overview.verdict), tables(&overview));
+    (parts, overview.worst <= Severity::Risk)
 }
 
 /// Returns the lines of the constraints and settings that cause an outage.

@@ -26,7 +26,9 @@ pub(super) struct ServicePart<'l, 'r> {
 
 impl<'r> Locations<'r> {
     pub(super) fn new(placement: impl IntoIterator<Item = &'r PlacedInstance>) -> Self {
+        let placement = placement.into_iter();
         let mut by_resource: HashMap<&str, Vec<Location<'_>>> = HashMap::default();
+        by_resource.reserve(placement.size_hint().1.unwrap_or_default());
         for instance in placement {
             if let Some(node) = instance.machine() {
                 let places = by_resource.entry(instance.member()).or_default();

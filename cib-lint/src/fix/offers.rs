@@ -71,7 +71,8 @@ impl Linter {
 
         let related = related_files(source, cluster);
         // The rounds need the fixed file first, because findings refer to the others by their position.
-        let is_first_cib = std::ptr::eq(source, cluster.first()?) && FileKind::is_read_as_cib(source);
+        let is_first_cib =
+            std::ptr::eq(source, cluster.first()?) && FileKind::is_read_as_cib(source);
         let unfixed = match analysed {
             Some(file) if is_first_cib => file.clone(),
             _ => analyse(source, &related, self),

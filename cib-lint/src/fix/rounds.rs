@@ -118,7 +118,13 @@ impl<'r> Rounds<'r> {
             }
         }
 
-        if !outcome.applied.is_empty() && self.unfixed.source.encode(outcome.file.source.text()).is_err() {
+        if !outcome.applied.is_empty()
+            && self
+                .unfixed
+                .source
+                .encode(outcome.file.source.text())
+                .is_err()
+        {
             outcome.file = self.unfixed.clone();
             for attempt in outcome.applied.drain(..) {
                 outcome.refused.push((attempt, FixRejection::Encoding));

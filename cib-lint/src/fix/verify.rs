@@ -5,7 +5,9 @@ use std::cell::RefCell;
 use cib_model::change::{Commands, Impact};
 use cib_model::diff::{Diff, PropertyKind, changes_between};
 use cib_model::input::Translation;
-use cib_model::internal::{Budget, FailoverCheck, StableSort as _, has_too_many_instances, literal_edit};
+use cib_model::internal::{
+    Budget, FailoverCheck, StableSort as _, has_too_many_instances, literal_edit,
+};
 use cib_model::text::{Edit, Language, apply_edits};
 use cib_model::xml::Root;
 use cib_model::{Cluster, SourceFile, Span};
@@ -131,14 +133,21 @@ impl FixVerifier<'_> {
 
     fn try_apply(&self, fixes: &[Candidate<'_>]) -> Result<AnalysedFile, Rejection> {
         let edits = edits_of(fixes, self.original).ok_or(FixRejection::Misplaced)?;
-        let copy = self.original.edited(&edits).ok_or(FixRejection::Malformed)?;
+        let copy = self
+            .original
+            .edited(&edits)
+            .ok_or(FixRejection::Malformed)?;
         self.check(&copy, fixes)?;
         let fixed = self.fixed_file(self.file, copy, &edits);
         Ok(fixed.ok_or(FixRejection::NotLiteral)?)
     }
 
     /// Checks a copy in which these fixes are applied.
-    pub(super) fn check(&self, copy: &AnalysedCib, fixes: &[Candidate<'_>]) -> Result<(), Rejection> {
+    pub(super) fn check(
+        &self,
+        copy: &AnalysedCib,
+        fixes: &[Candidate<'_>],
+    ) -> Result<(), Rejection> {
         let trial = &self.original.trial(copy);
         let clusters @ [old, new] = trial.clusters();
         if root_and_version(old) != root_and_version(new) {
@@ -159,9 +168,9 @@ impl FixVerifier<'_> {
         } else {
             FailoverCheck::Constraints
         });
-        let effect = diff.as_ref().map(|diff| {
-            Effect::of(&FailoverCheck::Constraints.narrow(diff, clusters), clusters)
-        });
+        let effect = diff
+            .as_ref()
+            .map(|diff| Effect::of(&FailoverCheck::Constraints.narrow(diff, clusters), clusters));
 
         let purpose = fixes[0].purpose;
         let checked = if let Some(harm) = trial.immediate_harm(effect.as_ref()) {
@@ -182,11 +191,7 @@ impl FixVerifier<'_> {
     }
 
     /// Checks that the fixes remove their findings, cause only milder ones, and suspend nothing.
-    fn check_findings(
-        &self,
-        trial: &Trial<'_>,
-        fixes: &[Candidate<'_>],
-    ) -> Result<(), Rejection> {
+    fn check_findings(&self, trial: &Trial<'_>, fixes: &[Candidate<'_>]) -> Result<(), Rejection> {
         let mut rules: Vec<_> = fixes.iter().map(|fix| fix.finding.rule).collect();
         rules.stable_sort_by_key(|rule| rule.id);
         rules.dedup_by_key(|rule| rule.id);
@@ -236,7 +241,12 @@ impl FixVerifier<'_> {
     }
 
     /// Runs the review that cib-gen's merges pass. `diff` is as in [`ChangeReview::of_fix`].
-    fn check_hazards(&self, copy: &AnalysedCib, diff: Option<Diff>, purpose: Purpose) -> Result<(), Rejection> {
+    fn check_hazards(
+        &self,
+        copy: &AnalysedCib,
+        diff: Option<Diff>,
+        purpose: Purpose,
+    ) -> Result<(), Rejection> {
         let linter = self.original.linter;
         let files = match self.file.translation() {
             None => [self.file.clone(), self.file.with_cib(copy.clone())],

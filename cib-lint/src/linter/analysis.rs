@@ -56,7 +56,9 @@ impl Linter {
 impl<'a> Analysis<'a> {
     /// Returns an edited copy of the CIB, or `None` if that is not well-formed.
     pub(crate) fn edited(self, edits: &[Edit]) -> Option<AnalysedCib> {
-        AnalysedCib::edited(self.cluster, &self.linter.config, edits)
+        let edits = &disjoint(edits);
+        let make = || AnalysedCib::edited(self.cluster, &self.linter.config, edits);
+        self.cache.copy(edits, make)
     }
 
     /// Returns the analysis of a copy, with the same settings and related files.

@@ -26,11 +26,7 @@ type FindingRef<'f> = &'f Diagnostic;
 type Causes = HashMap<FindingId, FindingId>;
 
 /// Records the cause of each finding that has one. `found` has the findings of each rule.
-pub(super) fn link_causes(
-    original: Analysis<'_>,
-    found: &mut [Diagnostics],
-    budget: &mut Budget,
-) {
+pub(super) fn link_causes(original: Analysis<'_>, found: &mut [Diagnostics], budget: &mut Budget) {
     let causes = Trials { original, found }.causes(budget);
     for consequence in found.iter_mut().flatten() {
         consequence.cause = causes.get(&consequence.id).copied();

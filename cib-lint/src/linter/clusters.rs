@@ -28,7 +28,12 @@ use crate::report::not_checked::{syntax, unjudged};
 impl Linter {
     /// Returns all findings, accepted or not, and the record of what was not checked. `analysed` is as in
     /// [`lint_analysed`](Self::lint_analysed).
-    pub(super) fn find_all(&self, sources: &[SourceFile], analysed: Option<&AnalysedFile>, options: PassOptions) -> Review {
+    pub(super) fn find_all(
+        &self,
+        sources: &[SourceFile],
+        analysed: Option<&AnalysedFile>,
+        options: PassOptions,
+    ) -> Review {
         let (cibs, others): (Vec<_>, Vec<_>) =
             (0..sources.len()).partition(|index| FileKind::is_read_as_cib(&sources[*index]));
         // With one CIB, all files are one cluster. Otherwise each CIB is one, and the other files are a further one.
@@ -69,7 +74,9 @@ impl Linter {
             }
             without_cib = RelatedFiles::read(sources);
             if !others.is_empty() || !without_cib.companions.is_empty() {
-                add(None, &|info| self.lint_without_cib(&without_cib, options, info));
+                add(None, &|info| {
+                    self.lint_without_cib(&without_cib, options, info)
+                });
             }
             &without_cib
         };

@@ -31,21 +31,27 @@ impl Linter {
     ) -> Option<T> {
         let derived = match document {
             Document::Xml | Document::Translated => {
-                let language = file.translation().map_or(Language::Xml, Translation::language);
+                let language = file
+                    .translation()
+                    .map_or(Language::Xml, Translation::language);
                 return Some(read(file.analysis(self)?, language));
             }
             Document::Alternative(index) => {
                 let translation = file.translation()?;
                 let alternative = translation.alternatives().get(index)?;
                 let related = RelatedFiles::of_alternatives(translation);
-                return Some(self.with_analysis(&alternative.parse().ok()?, &related, |analysis| {
-                    read(analysis, alternative.language())
-                }));
+                return Some(self.with_analysis(
+                    &alternative.parse().ok()?,
+                    &related,
+                    |analysis| read(analysis, alternative.language()),
+                ));
             }
             Document::Placeholder => placeholder_cib(),
             Document::Recovered => XmlRecovery::of(&file.source).rest()?.clone(),
         };
         let parsed = parse(&derived).ok()?;
-        Some(self.with_analysis(&parsed, file.given_files(), |analysis| read(analysis, Language::Xml)))
+        Some(self.with_analysis(&parsed, file.given_files(), |analysis| {
+            read(analysis, Language::Xml)
+        }))
     }
 }

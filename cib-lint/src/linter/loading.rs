@@ -49,11 +49,15 @@ impl Linter {
         info: &mut CibInfo,
     ) -> Found {
         if let Some(translation) = file.translation() {
-            return self.lint_translated(file, translation, options, info).into();
+            return self
+                .lint_translated(file, translation, options, info)
+                .into();
         }
         let Some(analysis) = file.analysis(self) else {
             let recovery = file.recovery.clone().unwrap_or_default();
-            return self.lint_malformed(file, &recovery, None, options, info).into();
+            return self
+                .lint_malformed(file, &recovery, None, options, info)
+                .into();
         };
 
         let parsed = analysis.cluster.parsed();
@@ -125,7 +129,9 @@ impl Linter {
         options.document = Document::Recovered;
         findings.extend(match recovery.rest().and_then(|rest| parse(rest).ok()) {
             Some(parsed) => self.with_analysis(&parsed, related, |recovered| {
-                self.lint_derived(recovered, options, info, |span| Some(recovery.original(span)))
+                self.lint_derived(recovered, options, info, |span| {
+                    Some(recovery.original(span))
+                })
             }),
             None => self.lint_related_files(related),
         });
@@ -162,11 +168,8 @@ impl Linter {
             return Vec::new();
         }
 
-        let found = self.lint_without_cib(
-            related,
-            PassOptions::ONLY_FINDINGS,
-            &mut CibInfo::default(),
-        );
+        let found =
+            self.lint_without_cib(related, PassOptions::ONLY_FINDINGS, &mut CibInfo::default());
         found.into_iter().collect()
     }
 }

@@ -8,9 +8,9 @@ mod previewer;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use cib_model::SourceFile;
 use cib_model::input::FileKind;
 use cib_model::secrets::Secrets;
-use cib_model::SourceFile;
 use cib_rules::finding::Finding;
 use cib_rules::{Category, Safety};
 use foldhash::{HashMap, HashSet};
@@ -156,7 +156,9 @@ impl Linter {
             let source = &sources[cluster.main_file - first_file];
             let is_alone = has_several_cibs && FileKind::is_read_as_cib(source);
             let related = if is_alone { &[] } else { sources };
-            let file = analysed.cloned().unwrap_or_else(|| AnalysedFile::new(source, related, &self.config));
+            let file = analysed
+                .cloned()
+                .unwrap_or_else(|| AnalysedFile::new(source, related, &self.config));
             for (id, mut preview) in self.preview_cluster(&file, &open, cluster.work) {
                 preview.suggestion = preview
                     .suggestion

@@ -189,7 +189,9 @@ impl<'l> Loader<'l> {
         let Some(cib) = file.cib() else {
             let xml = translation.map_or(&file.source, Translation::source);
             let error = parse(xml).err();
-            return Err(error.map_or(LoadError::NoCib, |it| self.malformed(source, it.span, &it.message)));
+            return Err(error.map_or(LoadError::NoCib, |it| {
+                self.malformed(source, it.span, &it.message)
+            }));
         };
         let cluster = cib.cluster();
         let RelatedFiles {

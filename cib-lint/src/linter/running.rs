@@ -5,7 +5,7 @@ use cib_model::input::{Companions, HostFiles};
 use cib_model::resolved::Model;
 use cib_model::schema::ValidationReport;
 use cib_model::text::Language;
-use cib_model::{Cluster, Span};
+use cib_model::{Cluster, Parsed, Span};
 use cib_rules::internal::{Classification, Skip, ids, may_concern_core_check, traits};
 use cib_rules::{Context, Rule, Severity, reading};
 
@@ -53,7 +53,7 @@ impl Linter {
         }
 
         // Run the selected rules.
-        let validation = self.config.validate(cluster, cache);
+        let validation = self.config.validate(parsed);
         let context =
             self.config
                 .context(cluster, &validation, &related.companions, &related.hosts);
@@ -206,7 +206,9 @@ impl Linter {
         info: &mut CibInfo,
     ) -> Diagnostics {
         let is_wanted = |rule: &Rule| !self.is_enabled(rule.id) && may_concern_core_check(rule);
-        let (mut found, own_skips) = self.config.run_for_verdicts(is_wanted, context, cache, info);
+        let (mut found, own_skips) = self
+            .config
+            .run_for_verdicts(is_wanted, context, cache, info);
         skips.extend(own_skips);
         found.retain(|found| found.core.classification != Classification::NOT_CORE);
         for found in &mut found {
@@ -278,7 +280,7 @@ impl Analysis<'_> {
             cache,
         } = self;
         let config = &linter.config;
-        let validation = config.validate(cluster, cache);
+        let validation = config.validate(cluster.parsed());
         let mut context = config.context(cluster, &validation, &related.companions, &related.hosts);
         let mut found =
             linter.run_own_checks(rules, cluster, related, &|_| true, &mut CibInfo::default());
@@ -291,14 +293,8 @@ impl Analysis<'_> {
 
 impl Config {
     /// Validates a CIB against the configured schema and release.
-    pub(super) fn validate<'c>(
-        &self,
-        cluster: &'c Cluster<'c>,
-        cache: &AnalysisCache,
-    ) -> ValidationReport<'c> {
-        cache
-            .validation
-            .validate(cluster.parsed(), self.schema, self.pacemaker)
+    pub(super) fn validate<'c>(&self, parsed: &'c Parsed<'c>) -> ValidationReport<'c> {
+        ValidationReport::new(parsed, self.schema, self.pacemaker)
     }
 
     /// Returns the input of the rules for a cluster. The lint, its trials and the other reports all use this.

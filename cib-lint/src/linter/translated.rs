@@ -66,9 +66,8 @@ impl Linter {
             ..options
         };
 
-        let mut of_rules = self.lint_derived(analysis, options, info, |span| {
-            translation.original(span)
-        });
+        let mut of_rules =
+            self.lint_derived(analysis, options, info, |span| translation.original(span));
         if let Some(core) = &mut info.core
             && translation.language() == Language::Crm
             && !parsed.is_script

@@ -115,10 +115,13 @@ impl<'t> Trial<'t> {
             return None;
         }
 
-        self.copy.findings(cib_rules::ALL).into_iter().find(|found| {
-            let is_disabled = found.rule.id == ids::FENCING_DISABLED;
-            found.core.breaks_fencing(found.rule) || (starts_ignoring && is_disabled)
-        })
+        self.copy
+            .findings(cib_rules::ALL)
+            .into_iter()
+            .find(|found| {
+                let is_disabled = found.rule.id == ids::FENCING_DISABLED;
+                found.core.breaks_fencing(found.rule) || (starts_ignoring && is_disabled)
+            })
     }
 
     /// Returns a new finding of a rule that has more afterwards, among those that `counts` selects.
@@ -131,14 +134,18 @@ impl<'t> Trial<'t> {
         if found.is_some() || !has_maintenance(self.copy.cluster) {
             return found;
         }
-        after_maintenance(self.clusters(), &self.original.linter.config, |[old, new]| {
-            let caches: [AnalysisCache; 2] = Default::default();
-            let managed = Trial {
-                original: self.original.of_cluster(old, &caches[0]),
-                copy: self.copy.of_cluster(new, &caches[1]),
-            };
-            managed.compare_findings(&counts)
-        })
+        after_maintenance(
+            self.clusters(),
+            &self.original.linter.config,
+            |[old, new]| {
+                let caches: [AnalysisCache; 2] = Default::default();
+                let managed = Trial {
+                    original: self.original.of_cluster(old, &caches[0]),
+                    copy: self.copy.of_cluster(new, &caches[1]),
+                };
+                managed.compare_findings(&counts)
+            },
+        )
     }
 
     fn compare_findings(&self, counts: impl Fn(&Diagnostic) -> bool) -> Option<Diagnostic> {

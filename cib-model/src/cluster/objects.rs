@@ -130,12 +130,19 @@ pub(crate) enum Detail {
     Nested,
 }
 
+/// Whether a value is a secret.
+#[derive(Debug, Clone, Copy)]
+enum Secrecy {
+    Known(bool),
+    /// The text decides. Searching it is slow, and most values are equal in both configurations, and so never shown.
+    InText,
+}
+
 #[derive(Debug, Clone)]
-#[expect(clippy::struct_excessive_bools, reason = "they are independent")]
 pub(crate) struct Value {
     pub(crate) text: String,
     pub(crate) span: Span,
-    pub(crate) is_secret: bool,
+    secrecy: Secrecy,
     /// Whether the input has `******` or the like in place of the value.
     pub(crate) is_masked: bool,
     /// Whether the value means the same as none.
@@ -164,6 +171,15 @@ pub(crate) struct Object {
     pub(crate) inherited: Vec<&'static str>,
 }
 
+impl Value {
+    pub(crate) fn is_secret(&self) -> bool {
+        match self.secrecy {
+            Secrecy::Known(is_secret) => is_secret,
+            Secrecy::InText => crate::secrets::has_secret("", &self.text),
+        }
+    }
+}
+
 impl Object {
     fn new(kind: ObjectKind, id: &str, span: Span) -> Self {
         Self {
@@ -184,7 +200,7 @@ impl Object {
         let text = text.into();
         if !text.is_empty() {
             let value = Value {
-                is_secret: crate::secrets::has_secret("", &text),
+                secrecy: Secrecy::InText,
                 is_default: false,
                 detail: None,
                 is_conditional: false,
@@ -219,6 +235,16 @@ impl Cluster<'_> {
     pub(crate) fn objects(&self) -> &[Object] {
         self.objects
             .get_or_init(|| collect(self, &Renames::default()))
+    }
+
+    /// Like [`objects`](Self::objects), but shares them with another interpretation of the same document, if its release is
+    /// the same.
+    pub(crate) fn objects_shared_with<'s>(&'s self, other: &'s Cluster<'_>) -> &'s [Object] {
+        if self.version == other.version {
+            other.objects()
+        } else {
+            self.objects()
+        }
     }
 }
 

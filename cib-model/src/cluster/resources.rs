@@ -134,8 +134,8 @@ impl<'c> AgentCache<'c, '_> {
         let known = by_name.or_insert_with(|| {
             let name = of.agent_name();
             let own = own.iter().find(|agent| agent.name == name);
-            let agent = own.cloned().map(Agent::corrected);
-            agent.or_else(|| facts::agent(&name)).map(Arc::new)
+            let agent = own.cloned().map(Agent::corrected).map(Arc::new);
+            agent.or_else(|| facts::shared_agent(&name).cloned())
         });
         of.known_agent.clone_from(known);
         of.has_own_metadata = known
@@ -144,7 +144,7 @@ impl<'c> AgentCache<'c, '_> {
         if of.known_agent.is_none() && of.class() == "ocf" {
             let original = self.originals.entry(of.name);
             let original =
-                original.or_insert_with(|| facts::original_agent(&of.agent_name()).map(Arc::new));
+                original.or_insert_with(|| facts::original_agent(&of.agent_name()).cloned());
             of.copied_agent = original.clone().filter(|it| has_parameters_of(of, it));
         }
 

@@ -136,7 +136,9 @@ fn is_separator(c: char) -> bool {
 }
 
 fn without_separators(name: &str) -> String {
-    name.chars().filter(|c| !is_separator(*c)).collect()
+    let mut whole = name.to_owned();
+    whole.retain(|c| !is_separator(c));
+    whole
 }
 
 /// Returns whether `known`, without its separators, equals `whole`.

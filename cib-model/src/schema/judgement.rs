@@ -1,7 +1,5 @@
 //! Selects the schema version for a document and validates against it.
 
-use std::sync::OnceLock;
-
 use crate::cib::gap::Gap;
 use crate::cib::{Parsed, WellFormed};
 use crate::facts::{self, Schema};
@@ -82,38 +80,6 @@ impl<'c> ValidationReport<'c> {
             .any(|violation| violation.problem.is_invalid_in_all_versions());
         let schemas = facts::schemas().iter().filter(move |_| !is_hopeless);
         schemas.filter(|schema| is_valid(&self.text, schema))
-    }
-}
-
-/// Remembers that a document is valid. Violations borrow from the document, so an invalid one is validated each time.
-#[derive(Debug, Default)]
-pub struct ValidationCache {
-    accepting_schema: OnceLock<Option<&'static Schema>>,
-}
-
-impl ValidationCache {
-    /// Like [`ValidationReport::new`]. All calls must have the same arguments.
-    pub fn validate<'c>(
-        &self,
-        parsed: &'c Parsed<'c>,
-        asked: Option<&'static Schema>,
-        pacemaker: Option<Version>,
-    ) -> ValidationReport<'c> {
-        if let Some(&schema) = self.accepting_schema.get() {
-            return ValidationReport {
-                schema,
-                is_asked: asked.is_some(),
-                pacemaker,
-                violations: Vec::new(),
-                text: parsed.text(),
-            };
-        }
-
-        let report = ValidationReport::new(parsed, asked, pacemaker);
-        if report.violations.is_empty() {
-            self.accepting_schema.get_or_init(|| report.schema);
-        }
-        report
     }
 }
 

@@ -37,6 +37,9 @@ pub(super) fn validate<'a>(text: &WellFormed<'a>, schema: &Schema) -> Vec<Violat
     let Some(schema) = schema_index(schema) else {
         return Vec::new();
     };
+    if has_passed(text, schema) {
+        return Vec::new();
+    }
     let mut validation = Validation::new(text, schema);
     while let Some(task) = validation.tasks.pop() {
         validation.check(&task);
@@ -49,6 +52,9 @@ pub(super) fn is_valid(text: &WellFormed<'_>, schema: &Schema) -> bool {
     let Some(schema) = schema_index(schema) else {
         return true;
     };
+    if has_passed(text, schema) {
+        return true;
+    }
     let mut validation = Validation::new(text, schema);
     while let Some(task) = validation.tasks.pop() {
         let revision = task.element.revision(schema);
@@ -61,6 +67,17 @@ pub(super) fn is_valid(text: &WellFormed<'_>, schema: &Schema) -> bool {
         }
     }
     validation.finish(text).is_empty()
+}
+
+/// Returns whether the same validation has already accepted the text. Violations borrow from it, so they are not kept.
+fn has_passed(text: &WellFormed<'_>, schema: u8) -> bool {
+    text.document.passed_validation().get() == Some(&cache_key(text, schema))
+}
+
+/// Packs all that a validation depends on besides the text: the schema, and one bit for each gap.
+fn cache_key(text: &WellFormed<'_>, schema: u8) -> u64 {
+    let gaps = text.gaps.iter().fold(0, |bits, gap| bits | 1 << *gap as u8);
+    gaps << u8::BITS | u64::from(schema)
 }
 
 /// Returns the index of a schema in the list of all versions, which the grammar tables use.
@@ -104,7 +121,12 @@ impl<'d, 'a> Validation<'d, 'a> {
         if text.has_gap(Gap::Ids) {
             ids.forget_references("id-ref");
         }
-        fold::finish(self.violations, ids, knows_all_ids)
+        let violations = fold::finish(self.violations, ids, knows_all_ids);
+        if violations.is_empty() {
+            let key = cache_key(text, self.schema);
+            text.document.passed_validation().get_or_init(|| key);
+        }
+        violations
     }
 
     /// Queues the elements of an excerpt, skipping those whose grammar depends on unknown ancestors.

@@ -5,8 +5,8 @@ use std::ops::Range;
 use crate::facts::{self, Agent};
 
 /// Returns the agent with this name, if it has a secret parameter.
-pub(super) fn agent_with_secret(name: &str) -> Option<Agent> {
-    let agent = facts::agent(name).or_else(|| facts::original_agent(name))?;
+pub(super) fn agent_with_secret(name: &str) -> Option<&'static Agent> {
+    let agent: &Agent = facts::shared_agent(name).or_else(|| facts::original_agent(name))?;
     let mut parameters = agent.parameters.iter();
     parameters
         .any(|parameter| facts::is_secret(&parameter.name))

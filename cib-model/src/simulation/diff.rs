@@ -66,6 +66,7 @@ use causes::relations::Relations;
 pub(crate) use causes::{is_in_digest, is_placement_setting};
 pub use changes::{Change, ChangeKind, PropertyChange};
 pub use checksum::checksum;
+pub(crate) use checksum::checksum_of_cluster;
 pub use effects::{Action, Effects, NotPredicted, Unfencing};
 pub use outages::Outage;
 pub use resilience::{EventChange, Harm, Scenario};
@@ -216,7 +217,13 @@ impl Diff {
         let old = options.old_cluster(old);
         let new = changed_cluster(&old, new, &options.agents);
         let comparison = compare_objects([&old, &new], [old.objects(), new.objects()], options)?;
-        Ok(Self::predict(&old, new.parsed(), comparison, script, options))
+        Ok(Self::predict(
+            &old,
+            new.parsed(),
+            comparison,
+            script,
+            options,
+        ))
     }
 
     /// Like [`with_steps`](Self::with_steps), but reuses what earlier comparisons have computed for these clusters.
@@ -233,15 +240,18 @@ impl Diff {
         // The options decide the release of both, and the files of their nodes.
         let old = options.old_cluster(clusters[0].parsed());
         let new = changed_cluster(&old, clusters[1].parsed(), &options.agents);
-        let objects = [(clusters[0], &old), (clusters[1], &new)].map(|(given, own)| {
-            if given.version == own.version {
-                given.objects()
-            } else {
-                own.objects()
-            }
-        });
+        let objects = [
+            old.objects_shared_with(clusters[0]),
+            new.objects_shared_with(clusters[1]),
+        ];
         let comparison = compare_objects([&old, &new], objects, options)?;
-        Ok(Self::predict(&old, new.parsed(), comparison, script, options))
+        Ok(Self::predict(
+            &old,
+            new.parsed(),
+            comparison,
+            script,
+            options,
+        ))
     }
 
     /// Adds the consequences to the differences between two configurations.

@@ -168,15 +168,15 @@ impl Planner<'_> {
             return Err(incomplete(old.source));
         }
 
-        let old_tree = Tree::of(old).ok_or_else(|| incomplete(old.source))?;
-        let (goal_tree, mut notes) = self.goal(&old_tree, new)?;
+        let old_tree = tree_of(old)?;
+        let new = self.cluster(new);
+        let (goal_tree, mut notes) = self.goal(&old_tree, &new)?;
         let goal = goal_tree.to_source(old);
-        let wanted = goal.clone();
         let before = old_tree.to_source(old);
-        let wanted = read(&wanted)?.0;
-        let before = read(&before)?.0;
-        let check_secrets = |text: &str| secrets::check(text, &before, &wanted, self.format);
-        let diff = self.check_goal(&wanted, new)?;
+        let (wanted, unchanged) = (read(&goal)?, read(&before)?);
+        let check_secrets = |text: &str| secrets::check(text, &unchanged, &wanted, self.format);
+        let wanted = self.cluster(&wanted);
+        let diff = self.check_goal(&wanted, &new)?;
         notes.extend(safety::check_traps(&diff)?);
         let stopped = safety::resources_to_stop(self.old, &diff);
         let tool = match self.format {
@@ -186,7 +186,7 @@ impl Planner<'_> {
                 let text = self.patch(&goal_tree, &stopped)?;
                 notes.extend(check_secrets(&text)?);
                 if diff.changes.is_empty() {
-                    return Ok(Plan::without_changes(text, notes, goal));
+                    return Ok(Plan::without_changes(text, notes, goal.clone()));
                 }
 
                 let actions =
@@ -194,33 +194,31 @@ impl Planner<'_> {
                 return Ok(Plan::from_parts(
                     Parts::new(self.format, vec![actions], text),
                     notes,
-                    goal,
+                    goal.clone(),
                 ));
             }
         };
         if diff.changes.is_empty() {
             let text = "#!/bin/sh\n# Nothing to change.\n".to_owned();
-            return Ok(Plan::without_changes(text, notes, goal));
+            return Ok(Plan::without_changes(text, notes, goal.clone()));
         }
 
-        let mut goals = vec![(goal, Vec::new())];
-        if !stopped.is_empty() {
-            goals.insert(
-                0,
-                (with_disabled(&old_tree, &stopped).to_source(old), stopped),
-            );
-        }
-
-        let mut result = old_tree.to_source(old);
+        let mut result = before.clone();
         let mut steps = Vec::new();
-        for (goal, stopped) in goals {
-            let commands = self.commands(tool, &mut result, &goal)?;
+        let mut add_step = |goal: &Cluster<'_>, stopped| {
+            let commands = self.commands(tool, &mut result, goal)?;
             steps.push(Step {
                 commands,
                 result: result.clone(),
                 stopped,
             });
+            Ok(())
+        };
+        if !stopped.is_empty() {
+            let disabled = with_disabled(&old_tree, &stopped).to_source(old);
+            add_step(&self.cluster(&read(&disabled)?), stopped)?;
         }
+        add_step(&wanted, Vec::new())?;
 
         let commands: Vec<_> = steps.iter().map(|step| step.commands.join("\n")).collect();
         notes.extend(check_secrets(&commands.join("\n"))?);
@@ -235,11 +233,10 @@ impl Planner<'_> {
     }
 
     /// Returns the old configuration with the selected changes, and notes on the others.
-    fn goal(&self, old: &Tree, new: &Parsed<'_>) -> Result<(Tree, Vec<String>), PlanError> {
-        let tree = Tree::of(new).ok_or_else(|| incomplete(new.source))?;
+    fn goal(&self, old: &Tree, new: &Cluster<'_>) -> Result<(Tree, Vec<String>), PlanError> {
+        let tree = tree_of(new.parsed())?;
         let source = self.source(&tree);
-        let new = self.cluster(new);
-        let mut selection = Selection::new(self.old, &new, self.options)?;
+        let mut selection = Selection::new(self.old, new, self.options)?;
         let mut notes = std::mem::take(&mut selection.notes);
         notes.extend(shared::copy_notes(&tree, &selection.changes));
         let Some(base) = shared::apply(old, &tree, &source, &selection.shared, &selection.changes)
@@ -247,14 +244,14 @@ impl Planner<'_> {
             return Ok((source.merge(old, &selection.changes), notes));
         };
         let text = base.to_source(self.old.parsed());
-        let rest = Selection::new(&self.cluster(&read(&text)?.0), &new, self.options)?;
+        let rest = Selection::new(&self.cluster(&read(&text)?), new, self.options)?;
         Ok((source.merge(&base, &rest.changes), notes))
     }
 
     /// Checks that the goal has all selected changes and is valid, and simulates it as one step.
-    fn check_goal(&self, goal: &Parsed<'_>, new: &Parsed<'_>) -> Result<Diff, PlanError> {
+    fn check_goal(&self, goal: &Cluster<'_>, new: &Cluster<'_>) -> Result<Diff, PlanError> {
         let old = self.old.parsed();
-        let rest = Selection::new(&self.cluster(goal), &self.cluster(new), self.options)?;
+        let rest = Selection::new(goal, new, self.options)?;
         if let Some(change) = rest.changes.iter().chain(&rest.shared).next() {
             let subject = describe(change);
             return Err(PlanError::Refused(format!(
@@ -262,7 +259,7 @@ impl Planner<'_> {
             )));
         }
         if let Some(schema) = self.schema()
-            && !is_valid(goal, schema)
+            && !is_valid(goal.parsed(), schema)
             && is_valid(old, schema)
         {
             return Err(PlanError::Refused(format!(
@@ -273,7 +270,7 @@ impl Planner<'_> {
 
         let mut options = self.options.diff.clone();
         options.skips_failures = true;
-        Diff::new(old, goal, &options).map_err(PlanError::Fragment)
+        Diff::of_clusters([self.old, goal], None, &options).map_err(PlanError::Fragment)
     }
 
     fn patch(&self, goal: &Tree, stopped: &[String]) -> Result<String, PlanError> {
@@ -329,10 +326,12 @@ fn with_disabled(configuration: &Tree, ids: &[String]) -> Tree {
     tree
 }
 
-fn read(source: &SourceFile) -> Result<(Parsed<'_>, Tree), PlanError> {
-    let parsed = parse(source).map_err(|_| incomplete(source))?;
-    let tree = Tree::of(&parsed).ok_or_else(|| incomplete(source))?;
-    Ok((parsed, tree))
+fn read(source: &SourceFile) -> Result<Parsed<'_>, PlanError> {
+    parse(source).map_err(|_| incomplete(source))
+}
+
+fn tree_of(parsed: &Parsed<'_>) -> Result<Tree, PlanError> {
+    Tree::of(parsed).ok_or_else(|| incomplete(parsed.source))
 }
 
 fn incomplete(source: &SourceFile) -> PlanError {

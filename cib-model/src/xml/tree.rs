@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 use std::ops::Range;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use super::{XML_WHITESPACE, is_blank};
 use crate::text::{SourceFile, Span};
@@ -29,6 +29,14 @@ pub(super) struct Tree {
     pub(super) values: BTreeMap<u32, String>,
     /// The namespace URIs of elements, keyed by the element's start offset.
     pub(super) namespaces: BTreeMap<u32, Arc<str>>,
+    passed_validation: OnceLock<u64>,
+}
+
+impl Document<'_> {
+    /// Returns the cache for the first validation that the text has passed, as a key that the validator chooses.
+    pub(crate) fn passed_validation(&self) -> &OnceLock<u64> {
+        &self.tree.passed_validation
+    }
 }
 
 /// An element, or a text node that is not only whitespace.
@@ -67,8 +75,7 @@ impl Tree {
                     // `xmlns=""` means no namespace.
                     if let Some(uri) = node.tag_name().namespace().filter(|it| !it.is_empty()) {
                         let uri = uris.entry(uri.as_ptr()).or_insert_with(|| uri.into());
-                        tree
-                            .namespaces
+                        tree.namespaces
                             .insert(to_u32(node.range().start), Arc::clone(uri));
                     }
                     let at = tree.entries.len();

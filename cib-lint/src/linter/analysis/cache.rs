@@ -1,18 +1,24 @@
-//! Keeps the result of each rule for one CIB.
+//! Keeps the result of each rule for one CIB, and the first edited copies of it.
 
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-use cib_model::internal::ValidationCache;
+use cib_model::text::Edit;
 use cib_rules::finding::Finding;
 use cib_rules::internal::{Classification, Skip, classify, lower_if_filtered, lower_in_guide};
 use cib_rules::{Category, Context, Rule};
 use foldhash::HashMap;
 
+use super::AnalysedCib;
+
+/// The most text that the kept copies of one CIB may have together. Their analysis needs about 25 times as much memory.
+const MAX_BYTES_OF_COPIES: usize = 128 << 10;
+
 /// What has been computed for one CIB, with its related files and settings.
 #[derive(Default)]
 pub(crate) struct AnalysisCache {
-    pub(in crate::linter) validation: ValidationCache,
     results: Mutex<HashMap<Key, RuleResult>>,
+    /// A correction is often tried three times: for its consequences, for what it reveals, and as a fix.
+    copies: Mutex<Vec<(Vec<Edit>, AnalysedCib)>>,
 }
 
 /// The id of a rule, and whether it has left out the work that the verdicts do not need.
@@ -33,18 +39,37 @@ impl AnalysisCache {
         context: &mut Context<'_>,
     ) -> RuleResult {
         let key = (rule.id, context.is_for_verdicts);
-        if let Some(result) = self.results().get(&key) {
+        if let Some(result) = lock(&self.results).get(&key) {
             return result.clone();
         }
 
         let result = RuleResult::new(rule, context);
-        self.results().insert(key, result.clone());
+        lock(&self.results).insert(key, result.clone());
         result
     }
 
-    fn results(&self) -> MutexGuard<'_, HashMap<Key, RuleResult>> {
-        self.results.lock().unwrap_or_else(PoisonError::into_inner)
+    /// Returns the copy with these edits, which `make` creates unless it was kept.
+    pub(super) fn copy(
+        &self,
+        edits: &[Edit],
+        make: impl FnOnce() -> Option<AnalysedCib>,
+    ) -> Option<AnalysedCib> {
+        let mut copies = lock(&self.copies);
+        if let Some((_, copy)) = copies.iter().find(|(known, _)| known == edits) {
+            return Some(copy.clone());
+        }
+
+        let copy = make()?;
+        let bytes = copy.cluster().parsed().source.text().len();
+        if bytes.saturating_mul(copies.len() + 1) <= MAX_BYTES_OF_COPIES {
+            copies.push((edits.to_vec(), copy.clone()));
+        }
+        Some(copy)
     }
+}
+
+fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 impl RuleResult {

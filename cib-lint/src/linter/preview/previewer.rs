@@ -109,7 +109,10 @@ impl<'p> Previewer<'p> {
         let is_operation = |it| matches!(it, &Change::Monitor { .. } | &Change::Operation { .. });
         let only_operations = edits.is_none() && changes.iter().all(is_operation);
         // Most suggestions only add or adjust operations. Without recorded failures, that acts on no service.
-        if only_operations && implied.summary.is_none() && self.original.cluster.node_statuses().is_empty() {
+        if only_operations
+            && implied.summary.is_none()
+            && self.original.cluster.node_statuses().is_empty()
+        {
             return implied.because("only operations change");
         }
         if !self.budget.pay_trials(1) {

@@ -63,6 +63,7 @@ pub(super) fn clusters<'r>(options: &HtmlOptions<'r>) -> Vec<ClusterView<'r>> {
             continue;
         };
         let drill = drill.as_ref().filter(|_| options.shows_drills);
+        let (drill_parts, predicts_outage) = drill.map(drill::verdict_and_table).unzip();
         views.push(ClusterView {
             file,
             name: fencing.cluster.as_deref(),
@@ -75,10 +76,10 @@ pub(super) fn clusters<'r>(options: &HtmlOptions<'r>) -> Vec<ClusterView<'r>> {
             fencing: fencing::verdict_and_picture(fencing, timeouts.as_ref()),
             drill: options
                 .shows_drills
-                .then(|| drill.map_or_else(not_simulated, drill::verdict_and_table)),
+                .then(|| drill_parts.unwrap_or_else(not_simulated)),
             has_outage: status.as_ref().is_some_and(StatusReport::has_alarm)
                 || fencing.gaps().next().is_some()
-                || drill.is_some_and(drill::predicts_outage),
+                || predicts_outage == Some(true),
             outage_causes: drill.map_or_default(drill::outage_causes),
         });
     }

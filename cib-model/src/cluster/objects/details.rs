@@ -118,7 +118,10 @@ fn uncovered(node: Node<'_, '_>, is_object: bool) -> Vec<(String, Detail, String
         let name = attribute.name;
         let is_covered = match tag {
             "cib" => !ROOT_SETTINGS.contains(&name),
-            _ => matches!(name, "id" | "id-ref") || covered.split(' ').any(|it| it == name),
+            _ => {
+                matches!(name, "id" | "id-ref")
+                    || covered.split_ascii_whitespace().any(|it| it == name)
+            }
         };
         if is_covered {
             continue;

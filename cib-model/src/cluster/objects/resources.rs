@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::values::{normalize, operation_key};
-use super::{Builder, Object, ObjectKind, PropertyKind, Value, text};
+use super::{Builder, Object, ObjectKind, PropertyKind, Secrecy, Value, text};
 use crate::cib::{Attr, Bundle, Operation};
 use crate::cluster::{ClusterResource, ResolvedPrimitive, ResourceElement};
 use crate::text::hash::HashSet;
@@ -35,7 +35,7 @@ impl<'c> Builder<'_, 'c> {
                         let value = Value {
                             text: "true".to_owned(),
                             span: object.span,
-                            is_secret: false,
+                            secrecy: Secrecy::Known(false),
                             is_default: false,
                             detail: None,
                             is_masked: false,
@@ -175,7 +175,7 @@ impl<'c> Builder<'_, 'c> {
             values.stable_sort_by(|one, other| one.text.cmp(&other.text));
             let joined = values.into_iter().reduce(|one, other| Value {
                 text: format!("{}; {}", one.text, other.text),
-                is_secret: one.is_secret || other.is_secret,
+                secrecy: Secrecy::Known(one.is_secret() || other.is_secret()),
                 is_default: false,
                 detail: None,
                 is_masked: one.is_masked || other.is_masked,
@@ -218,16 +218,14 @@ impl<'c> Builder<'_, 'c> {
         }
 
         settings.remove("interval");
-        let mut words = vec![format!("interval={}", operation.period())];
-        words.extend(
-            settings
-                .iter()
-                .map(|(name, value)| format!("{name}={value}")),
-        );
+        let mut text = format!("interval={}", operation.period());
+        for (name, value) in &settings {
+            text.extend([" ", name, "=", value]);
+        }
         Value {
-            text: words.join(" "),
+            text,
             span: operation.place.tag,
-            is_secret: sets.properties.values().any(|it| it.is_secret),
+            secrecy: Secrecy::Known(sets.properties.values().any(Value::is_secret)),
             is_default: false,
             detail: None,
             is_masked: sets.properties.values().any(|it| it.is_masked),

@@ -1,6 +1,6 @@
 //! Turns the values of nvsets into properties, in one spelling.
 
-use super::{Builder, Object, ObjectKind, PropertyKind, Value};
+use super::{Builder, Object, ObjectKind, PropertyKind, Secrecy, Value};
 use crate::cib::AttributeSet;
 use crate::cluster::effective::EffectiveValues;
 use crate::facts::{self, OptionKind};
@@ -17,10 +17,10 @@ impl<'c> Builder<'_, 'c> {
         kind: PropertyKind,
         sets: impl IntoIterator<Item = &'c AttributeSet<'c>>,
     ) {
-        let values = self
-            .cluster
-            .effective_values([sets.into_iter().collect()], None);
-        self.add_values(object, kind, values);
+        let sets: Vec<_> = sets.into_iter().collect();
+        if !sets.is_empty() {
+            self.add_values(object, kind, self.cluster.effective_values([sets], None));
+        }
     }
 
     /// Adds one property for each name. Values that depend on rules read `10 if #uname eq a, else 20`.
@@ -52,9 +52,11 @@ impl<'c> Builder<'_, 'c> {
                 span: alternatives
                     .first()
                     .map_or(object.span, |it| it.setting.value.span()),
-                is_secret: settings
-                    .clone()
-                    .any(|it| has_secret(name, it.value.as_str()) || it.is_hidden()),
+                secrecy: Secrecy::Known(
+                    settings
+                        .clone()
+                        .any(|it| has_secret(name, it.value.as_str()) || it.is_hidden()),
+                ),
                 is_default: false,
                 detail: None,
                 is_conditional: alternatives.iter().any(|it| !it.rules.is_empty()),

@@ -3,6 +3,7 @@
 pub(crate) mod reload;
 
 use std::borrow::Cow;
+use std::sync::{Arc, OnceLock};
 
 use tables::{
     AGENT_ACTIONS, AGENT_CORRECTIONS, AGENT_LISTS, AGENT_PARAMETERS, AGENT_TEXT, AGENT_WORDS,
@@ -156,7 +157,17 @@ pub fn read_by_any_agent(class: &str, name: &str) -> Option<&'static ReadByAnyAg
 /// assert!(facts::agent("ocf:heartbeat:IPadr2").is_none());
 /// ```
 pub fn agent(name: &str) -> Option<Agent> {
-    let packed = find_packed(name)?;
+    shared_agent(name).map(|agent| Agent::clone(agent))
+}
+
+/// Like [`agent`], without a copy. Each agent is unpacked on first use.
+pub(crate) fn shared_agent(name: &str) -> Option<&'static Arc<Agent>> {
+    static UNPACKED: [OnceLock<Arc<Agent>>; AGENTS.len()] = [const { OnceLock::new() }; _];
+    let at = position(name)?;
+    Some(UNPACKED[at].get_or_init(|| Arc::new(unpack_agent(&AGENTS[at]))))
+}
+
+fn unpack_agent(packed: &PackedAgent) -> Agent {
     let agent = Agent {
         name: Cow::Borrowed(unpack_text(packed.name)),
         parameters: unpack_rows(packed.parameters, AGENT_PARAMETERS)
@@ -172,15 +183,16 @@ pub fn agent(name: &str) -> Option<Agent> {
             .collect(),
         ..Agent::default()
     };
-    Some(agent.corrected())
+    agent.corrected()
 }
 
 /// Looks up the packaged OCF agent that has the same type as an agent of a custom provider. Returns `None` if the name
 /// is probably a mistake instead.
-pub(crate) fn original_agent(name: &str) -> Option<Agent> {
+pub(crate) fn original_agent(name: &str) -> Option<&'static Arc<Agent>> {
     let (_, kind) = name.rsplit_once(':')?;
     let mut providers = ["heartbeat", "pacemaker", "linbit"].into_iter();
-    let original = providers.find_map(|provider| agent(&format!("ocf:{provider}:{kind}")))?;
+    let original =
+        providers.find_map(|provider| shared_agent(&format!("ocf:{provider}:{kind}")))?;
     let is_custom = AgentSuggestion::by(name).is_none() && former_agent(name).is_none();
     is_custom.then_some(original)
 }
@@ -222,9 +234,13 @@ pub(crate) fn agent_corrections(name: &str) -> Vec<&'static AgentCorrection> {
         .collect()
 }
 
-fn find_packed(name: &str) -> Option<&'static PackedAgent> {
+fn position(name: &str) -> Option<usize> {
     let at = AGENTS.binary_search_by(|agent| unpack_text(agent.name).cmp(name));
-    AGENTS.get(at.ok()?)
+    at.ok()
+}
+
+fn find_packed(name: &str) -> Option<&'static PackedAgent> {
+    AGENTS.get(position(name)?)
 }
 
 fn unpack_parameter(packed: &PackedParameter) -> AgentParameter {

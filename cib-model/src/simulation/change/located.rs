@@ -1,5 +1,9 @@
 //! Finds the elements of a document by their id or by a span in them.
 
+use std::borrow::Cow;
+
+use smallvec::SmallVec;
+
 use crate::cib::Parsed;
 use crate::text::Span;
 use crate::text::hash::HashMap;
@@ -12,36 +16,39 @@ pub(super) const CONSTRAINTS: [&str; 4] =
 /// An index of the elements in a configuration, apart from name-value pairs.
 #[derive(Debug)]
 pub(super) struct ElementIndex<'c> {
-    by_tag_and_id: HashMap<(String, String), Node<'c, 'c>>,
+    /// Elements with different tags can have the same id.
+    by_id: HashMap<Cow<'c, str>, SmallVec<Node<'c, 'c>, 1>>,
     /// The constraints and operations, in document order. They are never nested.
     replaceable: Vec<Node<'c, 'c>>,
 }
 
 impl<'c> ElementIndex<'c> {
     pub(super) fn new(parsed: &'c Parsed<'c>) -> Self {
-        let mut by_tag_and_id = HashMap::default();
+        let mut by_id: HashMap<_, SmallVec<_, 1>> = HashMap::default();
         let mut replaceable = Vec::new();
         for (_, node) in parsed.configured() {
             let tag = node.tag();
             if tag == "nvpair" {
                 continue;
             }
-            let Some(id) = id_of(node) else { continue };
-            by_tag_and_id.entry((tag.to_owned(), id)).or_insert(node);
+            let Some(id) = node.attributes().find(|it| it.name == "id") else {
+                continue;
+            };
+            let known = by_id.entry(id.value).or_default();
+            if known.iter().all(|other: &Node<'_, '_>| other.tag() != tag) {
+                known.push(node);
+            }
             if tag == "op" || CONSTRAINTS.contains(&tag) {
                 replaceable.push(node);
             }
         }
-        Self {
-            by_tag_and_id,
-            replaceable,
-        }
+        Self { by_id, replaceable }
     }
 
     /// Returns the first element with this tag and id.
     pub(super) fn find(&self, tag: &str, id: &str) -> Option<Node<'c, 'c>> {
-        let key = (tag.to_owned(), id.to_owned());
-        self.by_tag_and_id.get(&key).copied()
+        let mut nodes = self.by_id.get(id)?.iter().copied();
+        nodes.find(|node| node.tag() == tag)
     }
 
     /// Returns the constraint or operation in which `span` ends. An insertion directly after it is not in it.

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use crate::cluster::objects::{self, Detail, Object, ObjectKind, PropertyKind, Renames, Value};
 use super::sections::is_text;
 use super::shared;
 use super::unprinted::Unprinted;
 use crate::cib::gap::{Gap, is_pcs_output};
+use crate::cluster::objects::{self, Detail, Object, ObjectKind, PropertyKind, Renames, Value};
 use crate::cluster::{Cluster, ClusterResource};
 use crate::text::Span;
 use crate::text::hash::{HashMap, HashSet};
@@ -247,7 +247,8 @@ fn find_renames(
     is_wanted: impl Fn(ObjectKind) -> bool,
 ) -> Renames {
     let only_in = |objects: &[&Object], others: &[&Object]| {
-        let ids: HashSet<_> = others.iter().map(|it| (it.kind, &it.id)).collect();
+        let wanted = others.iter().filter(|it| is_wanted(it.kind));
+        let ids: HashSet<_> = wanted.map(|it| (it.kind, &it.id)).collect();
         let mut by_signature: HashMap<String, Vec<String>> = HashMap::default();
         for object in objects
             .iter()
@@ -279,16 +280,34 @@ fn signature(object: &Object) -> String {
         .filter(|((kind, name), value)| {
             matches!(kind, PropertyKind::Definition | PropertyKind::Parameter)
                 && !name.starts_with("description")
-                && !value.is_secret
+                && !value.is_secret()
         })
         .map(|(key, value)| (key, &value.text))
         .collect();
     format!("{:?} {properties:?}", object.kind)
 }
 
+/// Returns whether two objects have the same id and properties, and no value is hidden.
+fn are_plainly_equal(old: &Object, new: &Object) -> bool {
+    let mut pairs = old.properties.iter().zip(&new.properties);
+    old.id == new.id
+        && old.properties.len() == new.properties.len()
+        && pairs.all(|((old_key, old), (new_key, new))| {
+            old_key == new_key && old.text == new.text && !old.is_masked && !new.is_masked
+        })
+}
+
 impl Comparison {
     fn add(&mut self, old: Option<&Object>, new: Option<&Object>) {
         let Some(object) = new.or(old) else { return };
+        // Fast path: most objects are unchanged.
+        if old
+            .zip(new)
+            .is_some_and(|(old, new)| are_plainly_equal(old, new))
+        {
+            return;
+        }
+
         let both = || old.into_iter().chain(new);
         let keys: BTreeSet<_> = both().flat_map(|it| it.properties.keys()).collect();
         let mut properties = Vec::new();
@@ -374,7 +393,7 @@ impl PropertyChange {
         old: Option<&Value>,
         new: Option<&Value>,
     ) -> Self {
-        let is_secret = old.into_iter().chain(new).any(|it| it.is_secret);
+        let is_secret = old.into_iter().chain(new).any(Value::is_secret);
         let text = |value: &Value| {
             if is_secret {
                 MASK.to_owned()

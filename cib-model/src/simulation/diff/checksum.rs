@@ -6,6 +6,7 @@ use super::state::StateFilter;
 use super::{ObjectKind, PropertyKind};
 use crate::cib::Parsed;
 use crate::cluster::Cluster;
+use crate::cluster::objects::Object;
 
 /// Change this whenever the checksum covers something else. All checksums then differ, so that an older plan stops before
 /// its first step, and not between two.
@@ -17,11 +18,22 @@ const VERSION: &str = "2";
 /// The last two digits cover the secrets: more would help to guess them. They are missing if a secret is masked.
 pub fn checksum(parsed: &Parsed<'_>, ignored: &[String]) -> String {
     let cluster = Cluster::new(parsed, None);
-    let state = StateFilter::new(&cluster, ignored);
+    checksum_of_objects(&cluster, cluster.objects(), ignored)
+}
+
+/// Like [`checksum`], with the objects that a comparison has collected.
+pub(crate) fn checksum_of_cluster(cluster: &Cluster<'_>, ignored: &[String]) -> String {
+    // A checksum must not depend on the settings of a run.
+    let plain = Cluster::new(cluster.parsed(), None);
+    checksum_of_objects(&plain, plain.objects_shared_with(cluster), ignored)
+}
+
+fn checksum_of_objects(cluster: &Cluster<'_>, objects: &[Object], ignored: &[String]) -> String {
+    let state = StateFilter::new(cluster, ignored);
     let mut settings = vec![VERSION.to_owned()];
     let mut secrets = Vec::new();
     let mut is_masked = false;
-    for object in cluster.objects() {
+    for object in objects {
         let kind = object.kind;
         let id = &object.id;
         for ((property, name), value) in &object.properties {
@@ -38,7 +50,7 @@ pub fn checksum(parsed: &Parsed<'_>, ignored: &[String]) -> String {
             let key = format!("{}\0{id}\0{property:?}\0{name}", kind.name());
             let line = format!("{key}\0{}", value.text);
             is_masked |= value.is_masked;
-            if value.is_secret {
+            if value.is_secret() {
                 secrets.push(line);
                 settings.push(key);
             } else {

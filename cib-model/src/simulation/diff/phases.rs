@@ -159,7 +159,8 @@ impl Diff {
     /// Removes what only the simulation of failures adds, including the phase with all nodes.
     pub(super) fn remove_failures(&mut self) {
         (self.events, self.unknown_failures) = (Vec::new(), None);
-        self.later.retain(|later| later.phase != Phase::WithAllNodes);
+        self.later
+            .retain(|later| later.phase != Phase::WithAllNodes);
         for later in &mut self.later {
             later.failures = Failures::default();
         }

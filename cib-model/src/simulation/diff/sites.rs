@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::ObjectKind;
-use crate::cluster::objects::values::{current_name, normalize, normalize_score, operation_key};
 use crate::cib::Parsed;
+use crate::cluster::objects::values::{current_name, normalize, normalize_score, operation_key};
 use crate::facts::synonyms::parameter_synonyms;
 use crate::secrets::masked_text;
 use crate::text::Span;

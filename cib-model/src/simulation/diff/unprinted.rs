@@ -1,9 +1,9 @@
 //! Finds the values of a configuration that pcs does not print, so that its output does not differ in them.
 
-use crate::cluster::objects::values::ALTERNATIVE_SEPARATOR;
-use crate::cluster::objects::{Object, PropertyKind, Value};
 use crate::cib::AttributeSet;
 use crate::cib::gap::{Gap, is_pcs_output};
+use crate::cluster::objects::values::ALTERNATIVE_SEPARATOR;
+use crate::cluster::objects::{Object, PropertyKind, Value};
 use crate::cluster::{Cluster, ClusterResource};
 use crate::text::Span;
 

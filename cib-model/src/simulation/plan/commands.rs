@@ -2,8 +2,9 @@
 
 use super::selection::describe;
 use super::tree::Tree;
-use super::{PlanError, Planner, read, secrets, shared};
+use super::{PlanError, Planner, read, secrets, shared, tree_of};
 use crate::cib::Parsed;
+use crate::cluster::Cluster;
 use crate::input::Translation;
 use crate::readers::Environment;
 use crate::simulation::change::definition::words::Tool;
@@ -21,31 +22,28 @@ impl Planner<'_> {
         &self,
         tool: Tool,
         current: &mut SourceFile,
-        goal: &SourceFile,
+        goal: &Cluster<'_>,
     ) -> Result<Vec<String>, PlanError> {
-        let (goal, goal_tree) = read(goal)?;
+        let goal_tree = tree_of(goal.parsed())?;
         let source = self.source(&goal_tree);
-        let goal = self.cluster(&goal);
 
         let mut all = Vec::new();
         let mut phases = PHASES.into_iter();
         loop {
             let base = current.clone();
-            let (parsed, tree) = read(&base)?;
-            let comparison = compare(&self.cluster(&parsed), &goal);
+            let parsed = read(&base)?;
+            let comparison = compare(&self.cluster(&parsed), goal);
             let changes = comparison.changes;
             let Some(first) = changes.first() else {
                 return Ok(all);
             };
 
+            let tree = tree_of(&parsed)?;
             let merged =
                 match shared::apply(&tree, &goal_tree, &source, &comparison.shared, &changes) {
                     Some(base) => {
                         let text = base.to_source(&parsed);
-                        source.merge(
-                            &base,
-                            &compare(&self.cluster(&read(&text)?.0), &goal).changes,
-                        )
+                        source.merge(&base, &compare(&self.cluster(&read(&text)?), goal).changes)
                     }
                     None => source.merge(&tree, &changes),
                 };
@@ -127,7 +125,7 @@ fn replay(commands: &[String], base: &Parsed<'_>, goal: &Tree) -> Option<Tree> {
         return None;
     }
 
-    let mut tree = read(result.source()).ok()?.1;
+    let mut tree = Tree::of(&read(result.source()).ok()?)?;
     tree.edit_all(&mut |element| {
         for (_, value) in &mut element.attributes {
             if let Some((literal, _)) = literals.iter().find(|(_, word)| word == value) {

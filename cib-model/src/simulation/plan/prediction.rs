@@ -6,7 +6,7 @@ use super::script::Step;
 use super::{PlanError, Planner, read};
 use crate::cluster::node_files::with_files_of;
 use crate::simulation::diff::changes::compare;
-use crate::simulation::diff::{Effects, checksum, sections};
+use crate::simulation::diff::{Effects, checksum_of_cluster, sections};
 use crate::simulation::drill::InstanceRole;
 use crate::simulation::drill::reconfigure::Reconfiguration;
 use crate::text::shell_word;
@@ -29,7 +29,7 @@ impl Planner<'_> {
         let old = self.old.parsed();
         let mut results = Vec::new();
         for step in steps {
-            results.push(sections::apply(old, &read(&step.result)?.0));
+            results.push(sections::apply(old, &read(&step.result)?));
         }
 
         let clusters: Vec<_> = results
@@ -63,9 +63,9 @@ impl Planner<'_> {
                 "warn 'not checked: whether the services run, because the effect of this plan is not known'".to_owned(),
             ],
         };
-        let checksums = std::iter::once(old)
-            .chain(&results)
-            .map(|cib| checksum(cib, &self.options.diff.ignored))
+        let checksums = std::iter::once(self.old)
+            .chain(&clusters)
+            .map(|cluster| checksum_of_cluster(cluster, &self.options.diff.ignored))
             .collect();
         Ok(Prediction {
             checksums,

@@ -1,9 +1,11 @@
 //! Keeps a plan from writing masks, and from showing secrets without a note.
 
+use std::borrow::Cow;
+
 use super::{PlanError, PlanFormat};
 use crate::cib::Parsed;
 use crate::readers::script::UNKNOWN_SECRET;
-use crate::secrets::masked_value;
+use crate::secrets::{masked_text, masked_value};
 use crate::text::hash::HashSet;
 use crate::text::quote_value;
 use crate::value::placeholder::{HIDDEN, is_masked};
@@ -42,6 +44,12 @@ impl Secret {
 }
 
 fn secrets(parsed: &Parsed<'_>) -> Vec<Secret> {
+    // Fast path: masking changes nothing in such a text, and no value can contain a mask.
+    let text = parsed.source.text();
+    if matches!(masked_text(parsed.source), Cow::Borrowed(_)) && !text.contains(['*', '&']) {
+        return Vec::new();
+    }
+
     let mut secrets = Vec::new();
     let mut owners = Vec::new();
     for (depth, node) in parsed.configured() {

@@ -56,7 +56,13 @@ impl FencingFindings {
         hosts: &'c HostFiles<'c>,
         config: &'c Config,
     ) -> Self {
-        Self::with_cache(cluster, companions, hosts, config, &AnalysisCache::default())
+        Self::with_cache(
+            cluster,
+            companions,
+            hosts,
+            config,
+            &AnalysisCache::default(),
+        )
     }
 
     /// Like [`new`](Self::new), with the results of the rules that have already run on this cluster.
@@ -67,7 +73,7 @@ impl FencingFindings {
         config: &'c Config,
         cache: &AnalysisCache,
     ) -> Self {
-        let validation = config.validate(cluster, cache);
+        let validation = config.validate(cluster.parsed());
         let mut context = config.context(cluster, &validation, companions, hosts);
         // These reports describe the cluster as it is, so they share no results with the check of an upgrade.
         let own_cache = AnalysisCache::default();
@@ -76,7 +82,8 @@ impl FencingFindings {
             None => cache,
         };
         let is_wanted = |rule: &Rule| finds_weak_points(rule) || traits(rule).core_check.is_some();
-        let (mut found, _) = config.run_for_verdicts(is_wanted, context, cache, &mut CibInfo::default());
+        let (mut found, _) =
+            config.run_for_verdicts(is_wanted, context, cache, &mut CibInfo::default());
         found.retain(|found| found.severity() != Severity::Info);
 
         // A finding about the votes can quote `corosync.conf`.
