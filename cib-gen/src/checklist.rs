@@ -18,8 +18,11 @@ pub use domain::container_xml;
 pub use item::{Content, Item, Section, Verification};
 use situation::ChecklistInput;
 
+use cib_model::Version;
+use cib_model::corosync::CorosyncConf;
 use cib_model::internal::has_diskless_sbd;
 
+use crate::base::Base;
 use crate::base::context::ClusterContext;
 use crate::diagnostic::error::Error;
 use crate::diagnostic::note::Note;
@@ -57,25 +60,32 @@ pub struct Checklist {
 ///
 /// As for [`generate_reviewed`](crate::generate_reviewed).
 pub fn checklist(spec: &Spec, context: &ClusterContext<'_>) -> Result<Checklist, Error> {
-    Inputs::prepare(spec, context)?.with_pruned_base(plan_checklist)
+    context.read(|base, corosync| {
+        Inputs::prepare(spec, context, base, corosync)?.with_pruned_base(|spec, base, corosync| {
+            plan_checklist(spec, base, corosync, context.pacemaker)
+        })
+    })
 }
 
-fn plan_checklist(spec: &Spec, context: &ClusterContext<'_>) -> Result<Checklist, Error> {
-    context.read(|base, corosync| {
-        let plan = build_plan(spec, base, corosync, context.pacemaker)?;
-        let input = ChecklistInput {
-            spec,
-            plan: &plan,
-            members: corosync::corosync_members(&plan, base, corosync),
-            has_corosync_conf: corosync.is_some(),
-            needs_quorum_device: corosync.is_some_and(|conf| conf.quorum_device().is_some())
-                || match &spec.sbd {
-                    Some(sbd) => matches!(sbd, Sbd::Watchdog { .. }),
-                    None => base.is_some_and(|base| has_diskless_sbd(&base.cluster) != Some(false)),
-                },
-        };
-        Ok(build_checklist(&input))
-    })
+fn plan_checklist(
+    spec: &Spec,
+    base: Option<&Base<'_>>,
+    corosync: Option<&CorosyncConf<'_>>,
+    pacemaker: Option<Version>,
+) -> Result<Checklist, Error> {
+    let plan = build_plan(spec, base, corosync, pacemaker)?;
+    let input = ChecklistInput {
+        spec,
+        plan: &plan,
+        members: corosync::corosync_members(&plan, base, corosync),
+        has_corosync_conf: corosync.is_some(),
+        needs_quorum_device: corosync.is_some_and(|conf| conf.quorum_device().is_some())
+            || match &spec.sbd {
+                Some(sbd) => matches!(sbd, Sbd::Watchdog { .. }),
+                None => base.is_some_and(|base| has_diskless_sbd(&base.cluster) != Some(false)),
+            },
+    };
+    Ok(build_checklist(&input))
 }
 
 fn build_checklist(input: &ChecklistInput<'_>) -> Checklist {

@@ -95,7 +95,7 @@ pub(crate) fn render(
     }
 
     let nothing = SourceFile::new("nothing", EMPTY);
-    let result = SourceFile::new("the result", generated.configuration.as_str());
+    let result = generated.configuration_file.clone();
     let before = read_base(base.unwrap_or(&nothing))?;
     let after = read_base(&result)?;
     if format == Format::Configuration {

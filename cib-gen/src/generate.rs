@@ -10,6 +10,7 @@ mod prune;
 mod reread;
 mod verify;
 
+use cib_model::corosync::CorosyncConf;
 use cib_model::text::apply_edits;
 use cib_model::value::DateTime;
 use cib_model::{Cluster, SourceFile};
@@ -37,69 +38,59 @@ pub(crate) fn draft(
     now: Option<DateTime>,
     sets: OptionSets,
 ) -> Result<Generated, Error> {
-    // A guest without a domain gets the name of its node, which must not replace the domain that the cluster fences.
-    context.read(|base, _| match base {
-        Some(base) => check_default_domains(spec, &base.cluster),
-        None => Ok(()),
-    })?;
+    context.read(|base, corosync| {
+        // A guest without a domain gets the name of its node, which must not replace the domain that the cluster fences.
+        if let Some(base) = base {
+            check_default_domains(spec, &base.cluster)?;
+        }
 
-    // Devices that are no longer wanted are removed first, and the rest is merged into what remains.
-    let inputs = Inputs::prepare(spec, context)?;
-    let mut generated =
-        inputs.with_pruned_base(|spec, pruned| generate_or_merge(spec, pruned, now, sets))?;
-    if let Some(pruned) = inputs.pruned {
-        pruned.map_to_base(&mut generated);
-    }
+        // Devices that are no longer wanted are removed first, and the rest is merged into what remains.
+        let inputs = Inputs::prepare(spec, context, base, corosync)?;
+        let mut generated = inputs.with_pruned_base(|spec, pruned, corosync| {
+            generate_or_merge(spec, context, pruned, corosync, now, sets)
+        })?;
+        if let Some(pruned) = inputs.pruned {
+            pruned.map_to_base(&mut generated);
+        }
 
-    // The result must switch off the right machine for each node of the original base.
-    let warnings = machines::verify(spec, &generated, context)?;
-    generated.plan.notes.extend(warnings);
+        // The result must switch off the right machine for each node of the original base.
+        let warnings = machines::verify(spec, &generated, base)?;
+        generated.plan.notes.extend(warnings);
 
-    if context.base.is_some() && generated.edits.is_empty() {
-        generated.plan.notes.push(Note::NothingToChange);
-    }
-    Ok(generated)
+        if base.is_some() && generated.edits.is_empty() {
+            generated.plan.notes.push(Note::NothingToChange);
+        }
+        Ok(generated)
+    })
 }
 
 /// Generates a new configuration, or merges into a base that is already pruned.
 fn generate_or_merge(
     spec: &Spec,
     context: &ClusterContext<'_>,
+    base: Option<&Base<'_>>,
+    corosync: Option<&CorosyncConf<'_>>,
     now: Option<DateTime>,
     sets: OptionSets,
 ) -> Result<Generated, Error> {
-    context.read(|base, corosync| {
-        let mut plan = build_plan(spec, base, corosync, context.pacemaker)?;
-        let Some(base) = base else {
-            return Ok(standalone(plan));
-        };
+    let mut plan = build_plan(spec, base, corosync, context.pacemaker)?;
+    let Some(base) = base else {
+        let document = render_standalone_cib(&plan);
+        return Ok(Generated::new(document.clone(), document, Vec::new(), plan));
+    };
 
-        check_new_bans(&plan.devices, &base.cluster)?;
-        if base.cluster.is_symmetric() == Some(false) {
-            let membership = Membership::new(Some(&base.cluster), corosync);
-            add_opt_ins(&mut plan, base, &membership)?;
-        }
-
-        let merged = merge(&plan, base, sets)?;
-        let warnings = verify_merged_result(spec, context, &plan, &merged, base, now)?;
-        plan.notes.extend(merged.notes.into_iter().chain(warnings));
-        Ok(Generated {
-            document: merged.document,
-            configuration: merged.configuration,
-            edits: merged.edits,
-            plan,
-        })
-    })
-}
-
-fn standalone(plan: Plan) -> Generated {
-    let document = render_standalone_cib(&plan);
-    Generated {
-        configuration: document.clone(),
-        document,
-        edits: Vec::new(),
-        plan,
+    check_new_bans(&plan.devices, &base.cluster)?;
+    if base.cluster.is_symmetric() == Some(false) {
+        let membership = Membership::new(Some(&base.cluster), corosync);
+        add_opt_ins(&mut plan, base, &membership)?;
     }
+
+    let merged = merge(&plan, base, sets)?;
+    let mut generated = Generated::new(merged.document, merged.configuration, merged.edits, plan);
+    let warnings = verify_merged_result(spec, context, &generated, base, now)?;
+    let notes = merged.notes.into_iter().chain(warnings);
+    generated.plan.notes.extend(notes);
+    Ok(generated)
 }
 
 /// In an opt-in cluster, a device runs only where a constraint allows it. A trial merge shows which ones are missing.
@@ -138,7 +129,9 @@ fn add_opt_ins(
 ///
 /// Fails if the specification conflicts with the cluster; see [`Problem`](crate::diagnostic::error::Problem).
 pub fn plan(spec: &Spec, context: &ClusterContext<'_>) -> Result<Plan, Error> {
-    Inputs::prepare(spec, context)?.with_pruned_base(|spec, context| {
-        context.read(|base, corosync| build_plan(spec, base, corosync, context.pacemaker))
+    context.read(|base, corosync| {
+        Inputs::prepare(spec, context, base, corosync)?.with_pruned_base(|spec, base, corosync| {
+            build_plan(spec, base, corosync, context.pacemaker)
+        })
     })
 }

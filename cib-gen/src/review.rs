@@ -264,7 +264,7 @@ fn review_merge(
     config.rules.retain(|rule| findings::is_about_fencing(rule));
 
     let old: Vec<_> = [base].into_iter().chain(related).cloned().collect();
-    let new = SourceFile::new("the result", generated.configuration.as_str());
+    let new = generated.configuration_file.clone();
     ChangeReview::new(&old, &[new], &Linter::new(config))
 }
 
@@ -299,7 +299,7 @@ fn serialize_notes<S: serde::Serializer>(
     generated: &Generated,
     serializer: S,
 ) -> Result<S::Ok, S::Error> {
-    let result = SourceFile::new("the result", generated.document.as_str());
+    let result = generated.document_file.clone();
     let secrets = cib_model::secrets::Secrets::of([&result]);
     serializer.collect_seq(generated.plan.notes.iter().map(|note| {
         let mut note = JsonNote::new(note);

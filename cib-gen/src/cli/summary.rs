@@ -144,7 +144,7 @@ fn table(reviewed: &Reviewed, context: &ClusterContext<'_>, knows_votes: bool) -
 /// Describes what the survivor needs for its quorum, if the result is a pair.
 fn assumed_aid(reviewed: &Reviewed) -> Option<&'static str> {
     let generated = &reviewed.generated;
-    let source = SourceFile::new("the result", generated.configuration.as_str());
+    let source = generated.configuration_file.clone();
     let parsed = parse(&source).ok()?;
     let cluster = Cluster::new(&parsed, Some(generated.plan.version));
     Quorum::new(&cluster, &Companions::default()).assumed_aid()

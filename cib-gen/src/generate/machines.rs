@@ -8,13 +8,12 @@ use cib_model::cluster::{FenceDevice, FencingStep};
 use cib_model::facts::Through;
 use cib_model::internal::plug_defect;
 use cib_model::libvirt::is_uuid;
-use cib_model::{Cluster, SourceFile, Span};
+use cib_model::{Cluster, Span};
 
 use super::output::Generated;
 use crate::agent::Agent;
-use crate::base::context::ClusterContext;
 use crate::base::membership::node_or_assumed_member;
-use crate::base::read_base;
+use crate::base::{Base, read_base};
 use crate::diagnostic::error::{Error, Input, Problem};
 use crate::diagnostic::note::Note;
 use crate::plan::existing::ownership::is_generated;
@@ -25,51 +24,48 @@ use crate::spec::{Hypervisor, Spec};
 pub(super) fn verify(
     spec: &Spec,
     generated: &Generated,
-    context: &ClusterContext<'_>,
+    base: Option<&Base<'_>>,
 ) -> Result<Vec<Note>, Error> {
     let plan = &generated.plan;
-    context.read(|base, _| {
-        let source = SourceFile::new("the result", generated.document.as_str());
-        let parsed = read_base(&source)?;
-        let result = Cluster::new(&parsed, Some(plan.version));
-        let base = base.map(|base| &base.cluster);
-        let planned = plan
-            .devices
-            .iter()
-            .map(|device| (&*device.id, device))
-            .collect();
-        let names: Vec<_> = spec.hypervisors().iter().map(names_of).collect();
+    let parsed = read_base(&generated.document_file)?;
+    let result = Cluster::new(&parsed, Some(plan.version));
+    let base = base.map(|base| &base.cluster);
+    let planned = plan
+        .devices
+        .iter()
+        .map(|device| (&*device.id, device))
+        .collect();
+    let names: Vec<_> = spec.hypervisors().iter().map(names_of).collect();
 
-        let mut notes = Vec::new();
-        for guest in spec.distinct_guests() {
-            let Some((_, _, target)) = plan.first_level_device(guest) else {
-                continue;
-            };
+    let mut notes = Vec::new();
+    for guest in spec.distinct_guests() {
+        let Some((_, _, target)) = plan.first_level_device(guest) else {
+            continue;
+        };
 
-            let check = GuestCheck {
-                spec,
-                planned: &planned,
-                own_hosts: spec
-                    .entries_of(&target.node)
-                    .flat_map(|entry| &names[entry.hypervisor])
-                    .map(String::as_str)
-                    .collect(),
-                target,
-                result: &result,
-                base,
-            };
+        let check = GuestCheck {
+            spec,
+            planned: &planned,
+            own_hosts: spec
+                .entries_of(&target.node)
+                .flat_map(|entry| &names[entry.hypervisor])
+                .map(String::as_str)
+                .collect(),
+            target,
+            result: &result,
+            base,
+        };
 
-            for step in &steps(&result, &target.node) {
-                check.check_devices_without_list(step)?;
-                let omitted = omitted_device(plan, step, &target.node);
-                for device in devices_in_use(step) {
-                    check.check_device(device, omitted)?;
-                    notes.extend(check.note_old_host(device));
-                }
+        for step in &steps(&result, &target.node) {
+            check.check_devices_without_list(step)?;
+            let omitted = omitted_device(plan, step, &target.node);
+            for device in devices_in_use(step) {
+                check.check_device(device, omitted)?;
+                notes.extend(check.note_old_host(device));
             }
         }
-        Ok(notes)
-    })
+    }
+    Ok(notes)
 }
 
 /// Returns the names by which a device can reach a hypervisor, in lower case. `fence_virt` has the address in a parameter.

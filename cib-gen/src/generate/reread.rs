@@ -3,10 +3,10 @@
 use cib_model::cluster::FenceDevice;
 use cib_model::text::Edit;
 use cib_model::value::DateTime;
-use cib_model::{Cluster, SourceFile, Span};
+use cib_model::{Cluster, Span};
 
-use super::merge::{self, Merged};
-use super::verify;
+use super::output::Generated;
+use super::{merge, verify};
 use crate::base::context::ClusterContext;
 use crate::base::{self, Base};
 use crate::diagnostic::error::{Error, Input, Problem};
@@ -20,14 +20,13 @@ use crate::spec::Spec;
 pub(super) fn verify_merged_result(
     spec: &Spec,
     context: &ClusterContext<'_>,
-    planned: &Plan,
-    merged: &Merged,
+    merged: &Generated,
     before: &Base<'_>,
     now: Option<DateTime>,
 ) -> Result<Vec<Note>, Error> {
-    let source = SourceFile::new("the result", merged.document.as_str());
+    let planned = &merged.plan;
     let result = ClusterContext {
-        base: Some(&source),
+        base: Some(&merged.document_file),
         ..*context
     };
     result.read(|result, corosync| {

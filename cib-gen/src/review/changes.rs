@@ -42,7 +42,7 @@ impl Reviewed {
     /// Returns the changes to the base as phrases, such as "sets `pcmk_delay_base=10s` in `fence-a`". Secrets are left out.
     pub fn changes(&self) -> Vec<String> {
         let nothing = SourceFile::new("nothing", EMPTY);
-        let result = SourceFile::new("the result", self.generated.configuration.as_str());
+        let result = self.generated.configuration_file.clone();
         let (Ok(before), Ok(after)) = (
             parse(self.inputs.base.as_ref().unwrap_or(&nothing)),
             parse(&result),

@@ -16,7 +16,7 @@ pub(super) fn result_once_joined(
     generated: &Generated,
     context: &ClusterContext<'_>,
 ) -> Result<SourceFile, Error> {
-    let result = SourceFile::new("the result", generated.document.as_str());
+    let result = generated.document_file.clone();
     let mut notes = generated.plan.notes.iter();
     if !notes.any(|note| matches!(note, Note::NotJoined { .. })) {
         return Ok(result);

@@ -2,7 +2,6 @@
 
 use cib_lint::Severity;
 use cib_lint::hazards::{Hazard, HazardKind};
-use cib_model::SourceFile;
 use cib_model::internal::StableSort as _;
 use cib_model::secrets::Secrets;
 use cib_rules::internal::ids;
@@ -126,7 +125,7 @@ impl Reviewed {
 
     /// Masks the secrets of the base and of the result, and escapes what a terminal would interpret.
     pub(super) fn hide_secrets<'t>(&self, texts: impl IntoIterator<Item = &'t mut String>) {
-        let result = SourceFile::new("the result", self.generated.document.as_str());
+        let result = self.generated.document_file.clone();
         let secrets = Secrets::of(self.inputs.base.iter().chain([&result]));
         for text in texts {
             secrets.hide_in_message(text);
