@@ -16,7 +16,7 @@ pub use library::ReviewedChange;
 pub(crate) use workers::{Step, Workers};
 
 use crate::change::{Predictions, harms, omission, predict};
-use crate::linter::analysis::AnalysedFile;
+use crate::linter::analysis::{AnalysedFile, free_xml_trees};
 use crate::linter::review::Review;
 use crate::linter::review::plays::locate_in_parts;
 use crate::linter::suppress::baseline::{Baseline, NewFiles, OldFiles};
@@ -231,7 +231,6 @@ impl<'r, W: Workers> Run<'r, W> {
                 job.sources,
                 job.linter.config(),
             ));
-            self.end_step(job.sources);
         }
         for cluster in &mut self.review.clusters {
             cluster.release_and_fencing = by_file[cluster.main_file].take();
@@ -245,8 +244,7 @@ impl<'r, W: Workers> Run<'r, W> {
             let new = self.files.sources_of(*id);
             let linter = self.files.linter_of(self.review.cluster(*id).main_file);
             let prediction = predict(old, &new, linter);
-            self.end_step(old);
-            self.end_step(&new);
+            free_xml_trees(old.iter().chain(&new));
             Some((*id, prediction?))
         });
         let predictions: Predictions = reports.into_iter().flatten().collect();
@@ -268,8 +266,4 @@ impl<'r, W: Workers> Run<'r, W> {
         }
         predictions
     }
-}
-
-fn free_xml_trees(sources: &[SourceFile]) {
-    sources.iter().for_each(SourceFile::free_xml_tree);
 }

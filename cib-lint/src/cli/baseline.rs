@@ -15,6 +15,7 @@ use super::output;
 use super::parallel::Parallel;
 use super::settings::scope::SettingsScope;
 use super::sides::{OtherSide, RevisionFiles, SideError, Source, ensure_apart, replace_start};
+use crate::linter::analysis::free_xml_trees;
 use crate::linter::pairing::OldSide;
 use crate::linter::review::Review;
 use crate::linter::suppress::baseline::{Baseline, InvalidBaseline};
@@ -362,10 +363,14 @@ fn lint<'s>(
 ) -> Baseline {
     let mut all = Review::default();
     let mut all_sources = Vec::new();
+    let has_several = inputs.clusters.len() > 1;
     for files in inputs.clusters {
         let mut sources: Vec<_> = files.into_iter().map(|file| file.source).collect();
         let linter = &scope_of(&sources).linter;
         all.append(Baseline::review_old(&sources, current, linter));
+        if has_several {
+            free_xml_trees(&sources);
+        }
         all_sources.append(&mut sources);
     }
     Baseline::from_sources(&all, all_sources, side)

@@ -183,5 +183,6 @@ fn generated_corosync<'p>(
 ) -> Option<&'p SourceFile> {
     let source = project.companions.corosync.first()?.source;
     let mut given = related.iter().chain([&project.source]);
-    (!given.any(|file| std::ptr::eq(*file, source))).then_some(source)
+    // The project has clones of the given files, which share their text.
+    (!given.any(|file| std::ptr::eq(file.text(), source.text()))).then_some(source)
 }

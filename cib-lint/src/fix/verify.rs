@@ -138,8 +138,8 @@ impl FixVerifier<'_> {
             .edited(&edits)
             .ok_or(FixRejection::Malformed)?;
         self.check(&copy, fixes)?;
-        let fixed = self.fixed_file(self.file, copy, &edits);
-        Ok(fixed.ok_or(FixRejection::NotLiteral)?)
+        let file = self.fixed_file(self.file, copy, &edits);
+        Ok(file.ok_or(FixRejection::NotLiteral)?)
     }
 
     /// Checks a copy in which these fixes are applied.

@@ -267,6 +267,7 @@ pub(crate) fn is_cib(source: &SourceFile) -> bool {
 /// Returns the configuration section as XML, without version and status, if the CIB has several nodes.
 fn configuration(source: &SourceFile) -> Option<String> {
     let cib = parse(source).ok()?.cib;
+    source.free_xml_tree();
     let has_several = cib.nodes().count() > 1;
     let configuration = cib.configuration.filter(|_| has_several)?;
     Some(configuration.to_xml("configuration"))

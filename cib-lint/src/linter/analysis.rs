@@ -3,7 +3,7 @@
 //!
 //! | type | owns | belongs to |
 //! |---|---|---|
-//! | [`SourceFile`](cib_model::SourceFile) | the XML tree and the secrets | the text alone |
+//! | [`SourceFile`] | the XML tree and the secrets | the text alone |
 //! | [`AnalysedCib`] | the `Cluster`, and the results of the rules | one XML text with its related files and its `Config` |
 //! | [`AnalysedFile`] | the parsed related files, the translation, and an `AnalysedCib` | the user's file, with the same |
 //!
@@ -20,7 +20,7 @@ pub(super) use cib::disjoint;
 use cib_model::input::Companions;
 use cib_model::internal::{with_files_of, without_maintenance};
 use cib_model::text::Edit;
-use cib_model::{Cluster, Parsed};
+use cib_model::{Cluster, Parsed, SourceFile};
 pub(crate) use file::AnalysedFile;
 
 use super::related::RelatedFiles;
@@ -74,6 +74,11 @@ impl<'a> Analysis<'a> {
             ..self
         }
     }
+}
+
+/// Frees what parsing has cached for these files. A loop over many clusters calls this after each, to limit its memory.
+pub(crate) fn free_xml_trees<'s>(sources: impl IntoIterator<Item = &'s SourceFile>) {
+    sources.into_iter().for_each(SourceFile::free_xml_tree);
 }
 
 /// Calls `judge` with copies of an old and a new cluster, in which all maintenance has ended.

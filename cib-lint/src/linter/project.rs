@@ -10,7 +10,7 @@ use cib_model::internal::{
 use cib_model::secrets::Secrets;
 use cib_model::{Cluster, SourceFile, Span, parse};
 
-use super::analysis::{AnalysedFile, AnalysisCache};
+use super::analysis::{AnalysedFile, AnalysisCache, free_xml_trees};
 use super::related::RelatedFiles;
 use super::review::plays::locate_in_parts;
 use super::{Config, whole};
@@ -101,7 +101,9 @@ impl Project<'_> {
             loader.is_strict = false;
             loader.load(translate_in_context, &mut read).ok()?
         });
-        results.collect()
+        let results = results.collect();
+        free_xml_trees(sources);
+        results
     }
 
     /// Returns what a report on the configuration does not cover: failures in the status section, the parameters of

@@ -14,6 +14,7 @@ use crate::cli::output::{self, OutputError, Stream};
 use crate::cli::settings::scope::{ClusterJob, SettingsScope};
 use crate::cli::{EXIT_CLEAN, EXIT_ERROR, EXIT_FINDINGS};
 use crate::fix::{Attempt, FixError, FixRejection, Fixed, can_edit};
+use crate::linter::analysis::free_xml_trees;
 use crate::report::hints::{DIFF, FIX, UNSAFE_FIXES};
 use crate::report::not_checked::lines;
 use crate::system::atomic_write::{self, WriteError};
@@ -91,9 +92,10 @@ pub(in crate::cli) fn apply(
     }
 
     let files = job.files.iter().map(|file| &file.source);
-    scope
-        .linter
-        .fix_in_cluster(source, files, scope.args.fixes.min_safety())
+    let safety = scope.args.fixes.min_safety();
+    let fixed = scope.linter.fix_in_cluster(source, files, safety)?;
+    free_xml_trees([source, &fixed.source]);
+    Ok(fixed)
 }
 
 /// Writes the fixed text back to its file. Standard input is always copied to stdout, even if unchanged.

@@ -11,6 +11,7 @@ use cib_model::{Cib, Parsed, SourceFile, parse};
 
 use super::InputFile;
 use crate::input::host;
+use crate::linter::analysis::free_xml_trees;
 use crate::names;
 use crate::report::identity::Identity;
 use crate::text::sanitize::plain;
@@ -84,6 +85,7 @@ pub(super) fn find(files: &[(PathBuf, SourceFile)]) -> BTreeMap<usize, Original>
         };
         copies.insert(candidate.at, original);
     }
+    free_xml_trees(files.iter().map(|(_, source)| source));
     copies
 }
 

@@ -96,5 +96,6 @@ pub(in crate::cli) fn identity(source: &SourceFile) -> Identity {
     let parsed = translation
         .as_ref()
         .map_or_else(|| parse(source), Translation::parse);
+    source.free_xml_tree();
     parsed.map_or_default(|it| Identity::from_cib(&it.cib).with_inventory_of(source))
 }

@@ -125,6 +125,7 @@ impl CibSummary {
             return Some(Self::new(&translation.parse().ok()?.cib));
         }
         let parsed = parse(&text.source).ok()?;
+        text.source.free_xml_tree();
         (parsed.root != Root::Unknown).then(|| Self::new(&parsed.cib))
     }
 

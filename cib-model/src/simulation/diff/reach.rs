@@ -25,18 +25,18 @@ impl<'r, 'v, 'c> Reach<'r, 'v, 'c> {
         let providers = reconfiguration.node_providers();
         let relations = relations.filter(|_| !reconfiguration.couples_resources());
         let resources = relations.and_then(|relations| {
-            let changed = relations.reach(changes, moved)?;
+            let connected = relations.reach(changes, moved)?;
             if providers.is_empty() {
-                return Some(changed);
+                return Some(connected);
             }
             // A change to the provider of a node concerns all that may run there.
-            if providers.iter().any(|id| changed.contains(id)) {
+            if providers.iter().any(|id| connected.contains(id)) {
                 return None;
             }
             // A failure that restarts a provider also hits the changed resources on its node.
             relations.reach(
                 changes,
-                changed.into_iter().chain(providers.iter().copied()),
+                connected.into_iter().chain(providers.iter().copied()),
             )
         });
         Self {

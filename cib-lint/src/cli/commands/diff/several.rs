@@ -16,6 +16,7 @@ use crate::cli::settings::scope::{self, SettingsScope};
 use crate::cli::{CommandResult, EXIT_ERROR};
 use crate::compare::side::NewSide;
 use crate::compare::{self, DiffReport};
+use crate::linter::analysis::free_xml_trees;
 use crate::linter::pairing::{self, NewFile, OldCluster, OldSide};
 use crate::linter::project::have_same_texts;
 use crate::render::TerminalOptions;
@@ -91,6 +92,7 @@ pub(super) fn run(args: &DiffArgs, clusters: Clusters, color: Color) -> CommandR
             )?,
             None => DiffReport::of_added(&new.sources, &scope.linter),
         };
+        free_xml_trees(old.iter().flat_map(|old| &old.sources).chain(&new.sources));
         report.new = new.identity.title(&report.new);
         reports.push((report, args.strict || scope.args.strict));
     }

@@ -30,7 +30,7 @@ impl Judgement<'_, '_, '_> {
             let mut places = self.places(self.state, &service.units);
             let role = highest_role(&places);
             let has_role = |state| self.highest_sound_role(state, &service.units) >= role;
-            if self.works(id) && has_role(&recorded) && has_role(self.state) {
+            if self.works(id) && has_role(recorded) && has_role(self.state) {
                 places.retain(|(_, own)| *own == role);
                 let nodes = places.iter().map(|(node, _)| self.model.nodes[*node].name);
                 lasting.insert((*id).to_owned(), nodes.map(str::to_owned).collect());
