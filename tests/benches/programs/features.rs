@@ -125,6 +125,12 @@ const FEATURES: &[Feature] = &[
         CREATE,
     ),
     (
+        "base32.xml",
+        "cib-gen --base=base32.xml spec32.toml",
+        "",
+        CREATE,
+    ),
+    (
         "base.xml",
         "cib-gen --check --base=base.xml spec.toml",
         "",
@@ -246,11 +252,17 @@ fn write_files(folder: &Path, variant: Variant, seed: u64, cib_lint: &Path) -> O
         start(&folder.join("idle.xml"), &folder.join("running.xml"))?;
         fs::rename(folder.join("idle.xml"), folder.join("cib.xml"))?;
     }
-    write("base.xml", &variant.unfenced_cib(seed))?;
-    write(
-        "spec.toml",
-        &format!("[[hypervisor]]\nuri = {HYPERVISOR:?}\nguests = {NODES:?}\n"),
-    )?;
+    for (base, spec, count) in [
+        ("base.xml", "spec.toml", NODES.len()),
+        ("base32.xml", "spec32.toml", 32),
+    ] {
+        let guests: Vec<_> = (1..=count).map(|number| format!("n{number}")).collect();
+        write(base, &variant.unfenced_cib(seed, &guests))?;
+        write(
+            spec,
+            &format!("[[hypervisor]]\nuri = {HYPERVISOR:?}\nguests = {guests:?}\n"),
+        )?;
+    }
     let lint = Invocation::new(cib_lint).current_dir(folder);
     write(
         "report.json",

@@ -22,12 +22,12 @@ impl Variant {
         for node in NODES {
             cluster.add_fence_device(node, self.is_broken && node == NODES[1]);
         }
-        cluster.into_cib()
+        cluster.into_cib(&NODES.map(str::to_owned))
     }
 
-    /// Like [`Self::cib`], without the fence devices of the cluster nodes.
-    pub(crate) fn unfenced_cib(self, seed: u64) -> String {
-        self.with_services(seed).into_cib()
+    /// Like [`Self::cib`], with these cluster nodes and without their fence devices. They must include [`NODES`].
+    pub(crate) fn unfenced_cib(self, seed: u64, nodes: &[String]) -> String {
+        self.with_services(seed).into_cib(nodes)
     }
 
     fn with_services(self, seed: u64) -> Cluster {
@@ -154,14 +154,14 @@ impl Cluster {
         self.constraints.push(location);
     }
 
-    fn into_cib(self) -> String {
+    fn into_cib(self, members: &[String]) -> String {
         let names: Vec<_> = self
             .promotable
             .iter()
             .map(|id| format!("master-{id}"))
             .collect();
         let (mut nodes, mut states) = (Vec::new(), Vec::new());
-        for (id, node) in (1..).zip(NODES) {
+        for (id, node) in (1..).zip(members) {
             let score = if id == 1 { "10" } else { "5" };
             let scores: Vec<_> = names.iter().map(|name| (name.as_str(), score)).collect();
             let scores = set("instance_attributes", &format!("status-{id}"), &scores);
