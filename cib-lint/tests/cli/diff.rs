@@ -4,6 +4,7 @@ mod gates;
 mod operations;
 mod patches;
 mod plans;
+mod remote_nodes;
 mod scripts;
 mod steps;
 mod wording;

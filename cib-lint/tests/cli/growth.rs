@@ -275,6 +275,31 @@ fn plans_and_overview_are_not_quadratic() {
 
 #[test]
 #[ignore = "growth: needs valgrind"]
+fn diff_with_a_remote_node_is_not_quadratic() {
+    if !require("how the work for a diff grows", &[Tool::Valgrind]) {
+        return;
+    }
+    let remote =
+        r#"<primitive id="far" class="ocf" provider="pacemaker" type="remote"/></resources>"#;
+    let sticky = r#"<rsc_defaults><meta_attributes id="d">
+<nvpair id="s" name="resource-stickiness" value="100"/></meta_attributes></rsc_defaults></configuration>"#;
+    let ban = r#"<rsc_location id="ban" rsc="g0" node="node2" score="-INFINITY"/></constraints>"#;
+    let [few, many] = [120, 120 * SCALE_FACTOR].map(|size| {
+        let old = large_cib::chains(size)
+            .replace("</resources>", remote)
+            .replace("</configuration>", sticky);
+        let sandbox = Sandbox::new(&[("old.xml", old.as_bytes())]);
+        let path = sandbox.path("old.xml");
+        let program = Path::new(env!("CARGO_BIN_EXE_cib-lint"));
+        let arguments = ["diff", path.to_str().unwrap(), "-"];
+        instructions::count(program, arguments, old.replace("</constraints>", ban)).unwrap()
+    });
+    let wrong = superlinear_functions("diff", &few, &many);
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+#[ignore = "growth: needs valgrind"]
 fn allows_and_init_are_not_quadratic() {
     if !require("how the work for allows grows", &[Tool::Valgrind]) {
         return;

@@ -19,6 +19,7 @@ mod render;
 mod role;
 mod secrets;
 mod setup_scripts;
+mod sharing;
 mod states;
 mod timeouts;
 mod uncertain;
