@@ -247,7 +247,12 @@ impl<'l> Loader<'l> {
             _ => {
                 // Any malformed XML counts as a CIB, so its syntax error is the better message.
                 let mut xml = cibs.iter().filter(|it| !Translation::reads(it));
-                Err(match xml.find_map(|it| Some((it, parse(it).err()?))) {
+                let error_of = |source: &SourceFile| {
+                    let error = parse(source).err();
+                    source.free_xml_tree();
+                    error
+                };
+                Err(match xml.find_map(|it| Some((it, error_of(it)?))) {
                     Some((source, error)) => self.malformed(source, error.span, &error.message),
                     None => LoadError::SeveralCibs(cibs.len()),
                 })

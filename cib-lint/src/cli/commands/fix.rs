@@ -14,7 +14,6 @@ use crate::cli::output::{self, OutputError, Stream};
 use crate::cli::settings::scope::{ClusterJob, SettingsScope};
 use crate::cli::{EXIT_CLEAN, EXIT_ERROR, EXIT_FINDINGS};
 use crate::fix::{Attempt, FixError, FixRejection, Fixed, can_edit};
-use crate::linter::analysis::free_xml_trees;
 use crate::report::hints::{DIFF, FIX, UNSAFE_FIXES};
 use crate::report::not_checked::lines;
 use crate::system::atomic_write::{self, WriteError};
@@ -92,10 +91,9 @@ pub(in crate::cli) fn apply(
     }
 
     let files = job.files.iter().map(|file| &file.source);
-    let safety = scope.args.fixes.min_safety();
-    let fixed = scope.linter.fix_in_cluster(source, files, safety)?;
-    free_xml_trees([source, &fixed.source]);
-    Ok(fixed)
+    scope
+        .linter
+        .fix_in_cluster(source, files, scope.args.fixes.min_safety())
 }
 
 /// Writes the fixed text back to its file. Standard input is always copied to stdout, even if unchanged.
@@ -223,6 +221,7 @@ pub(in crate::cli) fn diff(
                 effects.extend(describe_effect(&fixed));
             }
             differences.push_str(&diff::unified(before, &fixed.source, color));
+            before.free_xml_tree();
         }
     }
 

@@ -22,6 +22,7 @@ use cib_model::SourceFile;
 use cib_rules::internal::ids;
 use foldhash::{HashMap, HashSet};
 
+use crate::linter::analysis::free_xml_trees;
 use crate::linter::core_checks::changes::VerdictChanges;
 use crate::linter::core_checks::verdict::NodeVerdict;
 use crate::linter::known::{KnownFinding, KnownFindings, Novelty};
@@ -165,7 +166,11 @@ impl Baseline {
             .collect();
         for &(id, index) in &pairs {
             if !self.clusters[index].sources.is_empty() {
-                renames::follow(&mut self.clusters[index], &(new.sources)(id));
+                let sources = (new.sources)(id);
+                renames::follow(&mut self.clusters[index], &sources);
+                if pairs.len() > 1 {
+                    free_xml_trees(self.clusters[index].sources.iter().chain(&sources));
+                }
             }
         }
         let mut solved = solved::count(&self, review, &clusters);

@@ -9,6 +9,7 @@ use crate::cli::input::InputFile;
 use crate::cli::output::{self, Stream};
 use crate::cli::settings::scope::{ClusterJob, SettingsScope};
 use crate::fix::{FixEffect, Fixed};
+use crate::linter::analysis::free_xml_trees;
 use crate::report::hints::UNSAFE_FIXES;
 use crate::report::not_checked::{Cause, NotChecked, Topic};
 use crate::text::phrases::count;
@@ -86,6 +87,7 @@ fn fix_file(
     }
     fix::print_rejected(&fixed);
     output::print_messages(summary.as_slice());
+    free_xml_trees([&read.source, &fixed.source]);
     Ok(fixed)
 }
 
