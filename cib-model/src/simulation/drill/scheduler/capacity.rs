@@ -103,6 +103,8 @@ impl Scheduler<'_, '_> {
     }
 
     /// Compares two nodes. The one with more free capacity in more attributes sorts first.
+    // Few clusters need this, and it would keep `compare_equal_nodes` from being inlined.
+    #[inline(never)]
     fn compare_capacity(&self, one: NodeId, other: NodeId) -> Ordering {
         let pairs = self.free[one].iter().zip(&self.free[other]);
         let sum: i64 = pairs.map(|(one, other)| (other - one).signum()).sum();

@@ -69,6 +69,7 @@ impl Scheduler<'_, '_> {
 
     /// Compares two nodes with the same score. The better one has more free capacity (`balanced` only), then fewer
     /// assigned resources, then is the `current` node, and then the first by name.
+    #[inline]
     pub(super) fn compare_equal_nodes(
         &self,
         one: NodeId,

@@ -15,6 +15,8 @@ impl Scheduler<'_, '_> {
 
     /// Returns whether the node of a connection can run resources. Until the connection is assigned, its current state
     /// decides.
+    // This would keep `is_up` from being inlined, which runs for each resource on each node.
+    #[inline(never)]
     pub(super) fn is_connected(&self, connection: UnitId) -> bool {
         let mut needed = [Some(connection), self.model.units[connection].container]
             .into_iter()
