@@ -1,4 +1,4 @@
-//! Keeps the result of each rule for one CIB, and the first edited copies of it.
+//! Keeps the result of each rule for one CIB, and some edited copies of it.
 
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
@@ -10,7 +10,7 @@ use foldhash::HashMap;
 
 use super::AnalysedCib;
 
-/// The most text that the kept copies of one CIB may have together. Their analysis needs about 25 times as much memory.
+/// The most text that the kept copies of one CIB may have, apart from the latest. Their analysis needs about 25 times as much memory.
 const MAX_BYTES_OF_COPIES: usize = 128 << 10;
 
 /// What has been computed for one CIB, with its related files and settings.
@@ -59,11 +59,14 @@ impl AnalysisCache {
             return Some(copy.clone());
         }
 
-        let copy = make()?;
-        let bytes = copy.cluster().parsed().source.text().len();
-        if bytes.saturating_mul(copies.len() + 1) <= MAX_BYTES_OF_COPIES {
-            copies.push((edits.to_vec(), copy.clone()));
+        // Free the latest copy before the next one is made, so that keeping it does not raise the peak.
+        let bytes = |(_, copy): &(_, AnalysedCib)| copy.cluster().parsed().source.text().len();
+        if copies.iter().map(bytes).sum::<usize>() > MAX_BYTES_OF_COPIES {
+            copies.pop();
         }
+
+        let copy = make()?;
+        copies.push((edits.to_vec(), copy.clone()));
         Some(copy)
     }
 }
