@@ -15,6 +15,7 @@
 //! | `core_checks` | gives each node its verdict, and answers the four core checks |
 //! | `fencing_first` | puts working fencing before a help that needs it |
 //! | `review` | the result, and whether it passes. `core_checks`, `preview` and `suppress` add the methods of their steps |
+//! | `shared_machines` | compares the clusters of one run with each other |
 //! | `pairing`, `known` | find the earlier state of each cluster, and the findings that it had |
 //! | `preview` | judges each suggestion |
 //! | `allow`, `suppress` | define allows; apply them and baselines |
@@ -51,6 +52,7 @@ pub(crate) mod review;
 mod role;
 mod running;
 pub(crate) mod selector;
+pub(crate) mod shared_machines;
 mod shipped_agents;
 pub(crate) mod suppress;
 mod survey;

@@ -1,6 +1,6 @@
 //! The steps of a lint of any number of clusters, in their order. The command, the library and the web page all go through [`Run`].
 //!
-//! 1. [`Run::lint`] has the [linter](crate::linter) run the rules, judge the nodes, and apply the allows.
+//! 1. [`Run::lint`] has the [linter](crate::linter) run the rules, judge the nodes, compare the clusters with each other, and apply the allows.
 //! 2. [`Run::apply_baseline`] sets the known findings aside. Without a baseline, the caller skips this step.
 //! 3. [`Run::finish`] previews the suggestions, verifies the fixes, and predicts the outages of the change. Its
 //!    result is final: the caller only writes it.
@@ -19,6 +19,7 @@ use crate::change::{Predictions, harms, omission, predict};
 use crate::linter::analysis::{AnalysedFile, free_xml_trees};
 use crate::linter::review::Review;
 use crate::linter::review::plays::locate_in_parts;
+use crate::linter::shared_machines::{self, Linted};
 use crate::linter::suppress::baseline::{Baseline, NewFiles, OldFiles};
 use crate::report::not_checked::NotChecked;
 
@@ -78,7 +79,13 @@ impl<'r, W: Workers> Run<'r, W> {
                 (review, None)
             })
         });
-        let (reviews, mut analysed): (Vec<_>, Vec<_>) = results.into_iter().unzip();
+        let (mut reviews, mut analysed): (Vec<_>, Vec<_>) = results.into_iter().unzip();
+        let linted = jobs.iter().zip(&mut reviews).map(|(job, review)| Linted {
+            review,
+            sources: job.sources,
+            linter: scopes[job.scope].linter,
+        });
+        shared_machines::report(linted);
 
         let mut review = Review {
             not_checked,

@@ -318,6 +318,7 @@ mod fencing {
         pub(crate) mod hostlist_numeric_domain;
         pub(crate) mod hostlist_separator;
         pub(crate) mod hostlist_upper_case;
+        pub(crate) mod machine_of_another_cluster;
         pub(crate) mod machine_of_another_node;
     }
 
@@ -684,6 +685,9 @@ pub static ALLOW_WITHOUT_EFFECT: &Rule = &schema::allow_without_effect::RULE;
 
 /// The rule for an outage that a comparison with a baseline predicts.
 pub static CHANGE_CAUSES_OUTAGE: &Rule = &location::change_causes_outage::RULE;
+
+/// The rule for a machine that two clusters of one run fence.
+pub static MACHINE_OF_ANOTHER_CLUSTER: &Rule = &fencing::targets::machine_of_another_cluster::RULE;
 
 /// The rule for a change that gives a node the machine of another.
 pub static MACHINE_OF_ANOTHER_NODE: &Rule = &fencing::targets::machine_of_another_node::RULE;

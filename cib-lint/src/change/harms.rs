@@ -4,6 +4,7 @@ use std::slice;
 
 use cib_model::SourceFile;
 use cib_model::diff::Harm;
+use cib_model::value::DateTime;
 use cib_rules::Subject;
 use cib_rules::finding::Finding;
 use cib_rules::internal::{CHANGE_CAUSES_OUTAGE, MACHINE_OF_ANOTHER_NODE};
@@ -20,9 +21,10 @@ use crate::report::objects::quoted_names;
 /// Returns a review of the new `sources` that has only the predicted harms.
 pub(crate) fn review(prediction: &DiffReport, sources: &[SourceFile], linter: &Linter) -> Review {
     let services = &prediction.services;
+    let now = linter.config().now;
     let outages = services.outages.iter();
     let mut findings: Vec<_> = outages
-        .map(|outage| (CHANGE_CAUSES_OUTAGE, finding(outage, prediction)))
+        .map(|outage| (CHANGE_CAUSES_OUTAGE, finding(outage, prediction, now)))
         .collect();
     let swap = prediction.swap.as_ref();
     findings.extend(swap.map(|swap| (MACHINE_OF_ANOTHER_NODE, swap.finding())));
@@ -66,7 +68,7 @@ fn describe(outage: &Outage, prediction: &DiffReport, remark: &str) -> String {
     }
 }
 
-fn finding(outage: &Outage, prediction: &DiffReport) -> Finding {
+fn finding(outage: &Outage, prediction: &DiffReport, now: Option<DateTime>) -> Finding {
     let mut message = describe(outage, prediction, " as a side effect");
     if let Some(cause) = prediction.cause_of_outage(&outage.primitives) {
         message = format!("{message}: see {cause}");
@@ -82,10 +84,10 @@ fn finding(outage: &Outage, prediction: &DiffReport) -> Finding {
             .iter()
             .map(|id| Subject::new("primitive", id)),
     )
-    .help(help(outage))
+    .help(help(outage, now))
 }
 
-fn help(outage: &Outage) -> String {
+fn help(outage: &Outage, now: Option<DateTime>) -> String {
     let role = if outage.harm == Harm::NotPromoted {
         "Unpromoted"
     } else {
@@ -98,7 +100,7 @@ fn help(outage: &Outage) -> String {
     format!(
         "{remedy}, or set `target-role={role}` on {} if the outage is intended; to accept the finding, add {}, and remove it after the merge",
         quoted_names(&outage.primitives),
-        describe_entry(CHANGE_CAUSES_OUTAGE, &outage.service)
+        describe_entry(CHANGE_CAUSES_OUTAGE, &outage.service, now)
     )
 }
 

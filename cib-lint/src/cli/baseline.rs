@@ -18,6 +18,7 @@ use super::sides::{OtherSide, RevisionFiles, SideError, Source, ensure_apart, re
 use crate::linter::analysis::free_xml_trees;
 use crate::linter::pairing::OldSide;
 use crate::linter::review::Review;
+use crate::linter::shared_machines::{self, Linted};
 use crate::linter::suppress::baseline::{Baseline, InvalidBaseline};
 use crate::run::{Run, RunFiles};
 use crate::text::sanitize::plain;
@@ -361,16 +362,27 @@ fn lint<'s>(
     side: OldSide,
     scope_of: impl Fn(&[SourceFile]) -> &'s SettingsScope,
 ) -> Baseline {
-    let mut all = Review::default();
-    let mut all_sources = Vec::new();
     let has_several = inputs.clusters.len() > 1;
+    let mut jobs = Vec::new();
     for files in inputs.clusters {
-        let mut sources: Vec<_> = files.into_iter().map(|file| file.source).collect();
+        let sources: Vec<_> = files.into_iter().map(|file| file.source).collect();
         let linter = &scope_of(&sources).linter;
-        all.append(Baseline::review_old(&sources, current, linter));
+        let review = Baseline::review_old(&sources, current, linter);
         if has_several {
             free_xml_trees(&sources);
         }
+        jobs.push((review, sources, linter));
+    }
+    shared_machines::report(jobs.iter_mut().map(|(review, sources, linter)| Linted {
+        review,
+        sources,
+        linter,
+    }));
+
+    let mut all = Review::default();
+    let mut all_sources = Vec::new();
+    for (review, mut sources, _) in jobs {
+        all.append(review);
         all_sources.append(&mut sources);
     }
     Baseline::from_sources(&all, all_sources, side)

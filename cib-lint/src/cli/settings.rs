@@ -1,5 +1,6 @@
 //! Finds the settings file, and merges it into the command-line arguments.
 
+pub(super) mod hidden;
 pub(super) mod scope;
 
 use std::fs;
@@ -7,6 +8,7 @@ use std::path::{Path, PathBuf};
 
 use super::args::{LintArgs, SettingsArgs};
 use crate::linter::checks::Check;
+use crate::settings::files::shortest_path;
 pub(super) use crate::settings::selector;
 use crate::settings::{Settings, SettingsError};
 
@@ -25,11 +27,17 @@ pub(super) fn find_nearest(start: &Path) -> Option<PathBuf> {
     let start = fs::canonicalize(start).ok()?;
     let folders = start.ancestors();
     let mut files = folders.map(|folder| folder.join(NAME));
-    let found = files.find(|file| file.is_file())?;
-    // Prefer a path relative to the working directory, for shorter messages.
-    let here = std::env::current_dir().ok();
-    let relative = here.and_then(|here| found.strip_prefix(here).ok().map(Path::to_owned));
-    Some(relative.unwrap_or(found))
+    Some(shortest_path(&files.find(|file| file.is_file())?))
+}
+
+/// Returns the path from a folder to the settings file in or above it, as `extend` takes it.
+pub(super) fn relative_path(folder: &Path, file: &Path) -> String {
+    let depth = |folder: &Path| {
+        let folder = Path::new(".").join(folder).canonicalize();
+        folder.map_or(0, |folder| folder.components().count())
+    };
+    let levels = depth(folder).saturating_sub(file.parent().map_or(0, depth));
+    "../".repeat(levels) + NAME
 }
 
 /// Returns the checks for `explain` and `rules`, which have no cluster: those of `config`, or of the current folder.

@@ -77,7 +77,9 @@ impl DiffReport {
             report.obstacle = Obstacle::of(&report, new.project);
             report.add_new_status(new_status, &new.project.secrets);
             if let Some((swap, open)) = Swap::find(old.project, new.project, linter) {
-                report.notes.extend(open.as_ref().map(|_| swap.help()));
+                report
+                    .notes
+                    .extend(open.as_ref().map(|_| swap.help.clone()));
                 report.worse.extend(open);
                 report.swap = Some(swap);
             }

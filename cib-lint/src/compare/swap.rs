@@ -21,6 +21,7 @@ pub(crate) struct Swap {
     /// At least one node.
     pub(super) nodes: Vec<String>,
     pub(super) message: String,
+    pub(super) help: String,
     /// The place of the first node's device in the user's new file.
     span: Span,
     /// The setting or comment because of which the finding fails no run.
@@ -53,9 +54,14 @@ impl Swap {
         }
         let device = new.cluster.resource(first.device);
         let span = device.and_then(|device| new.written_span(device.span()));
+        let help = format!(
+            "check which node really runs on that machine; if this change corrects an earlier swap, add {}, and remove it after the merge",
+            describe_entry(MACHINE_OF_ANOTHER_NODE, &nodes[0], linter.config().now)
+        );
         let mut swap = Self {
             nodes,
             message,
+            help,
             span: span.unwrap_or(Span::new(0, 0)),
             excuse: None,
         };
@@ -72,14 +78,7 @@ impl Swap {
         let subject = |node: &String| Subject::new("node", node);
         Finding::new(subject(&self.nodes[0]), self.span, self.message.clone())
             .affects(self.nodes.iter().map(subject))
-            .help(self.help())
-    }
-
-    pub(super) fn help(&self) -> String {
-        format!(
-            "check which node really runs on that machine; if this change corrects an earlier swap, add {}, and remove it after the merge",
-            describe_entry(MACHINE_OF_ANOTHER_NODE, &self.nodes[0])
-        )
+            .help(self.help.clone())
     }
 
     /// Returns whether an allow accepts the new machine of this node.

@@ -5,7 +5,7 @@ use std::fmt;
 
 use cib_model::Cluster;
 use cib_model::cluster::{FenceDevice, host_name};
-use cib_model::internal::{Machine, MachineKind, NodeMachine, is_same_host, node_machines};
+use cib_model::internal::{Machine, NodeMachine, is_same_host, node_machines};
 use cib_model::text::quote_value;
 use cib_rules::internal::{IntendedList, TargetEvidence};
 use foldhash::{HashMap, HashSet};
@@ -19,7 +19,7 @@ pub(crate) struct TakenMachine<'c> {
     /// The id of the device that now switches it.
     pub(super) device: &'c str,
     previous_node: &'c str,
-    machine: Machine<'c>,
+    machine: Machine,
 }
 
 /// Returns one entry for each such node.
@@ -140,7 +140,7 @@ impl<'m, 'c> MachineIndex<'m, 'c> {
         Self(index)
     }
 
-    fn users_of(&self, machine: &Machine<'_>) -> impl Iterator<Item = &'m NodeMachine<'c>> {
+    fn users_of(&self, machine: &Machine) -> impl Iterator<Item = &'m NodeMachine<'c>> {
         let namesakes = self.0.get(&*machine.name).into_iter().flatten().copied();
         namesakes.filter(|entry| entry.machine.may_be(machine))
     }
@@ -149,20 +149,11 @@ impl<'m, 'c> MachineIndex<'m, 'c> {
 impl fmt::Display for TakenMachine<'_> {
     /// Writes a sentence such as "`n1` is now fenced through domain `vm2` on `kvm1`, which was the machine of `n2`".
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let noun = match self.machine.kind {
-            MachineKind::Domain => "domain",
-            MachineKind::Board => "BMC",
-            MachineKind::Outlet => "outlet",
-        };
-        let [node, name] = [self.node, &self.machine.name].map(quote_value);
-        write!(f, "{node} is now fenced through {noun} {name}")?;
-        if let Some(host) = &self.machine.host {
-            write!(f, " on {}", quote_value(host))?;
-        }
-        if !self.machine.selectors.is_empty() {
-            write!(f, " at {}", quote_value(&self.machine.selectors.join(" ")))?;
-        }
-        let previous_node = quote_value(self.previous_node);
-        write!(f, ", which was the machine of {previous_node}")
+        let [node, previous_node] = [self.node, self.previous_node].map(quote_value);
+        let machine = &self.machine;
+        write!(
+            f,
+            "{node} is now fenced through {machine}, which was the machine of {previous_node}"
+        )
     }
 }

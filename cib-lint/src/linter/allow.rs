@@ -1,14 +1,17 @@
 //! Allows: findings that the user accepts, each with a reason.
 
 mod comment;
+mod expiry;
 
 use std::collections::BTreeSet;
 
 use cib_model::Span;
 use cib_model::text::{quote_value, truncated_list};
+use cib_model::value::DateTime;
 use cib_rules::finding::Finding;
 use cib_rules::{Rule, Severity, Subject};
 pub(crate) use comment::{CommentAllow, Directives};
+pub(crate) use expiry::Expiry;
 use glob::Pattern;
 
 /// A setting that accepts findings of one rule.
@@ -20,7 +23,7 @@ pub struct Allow {
     pub subject: Pattern,
     /// The reason why the findings are accepted.
     pub reason: String,
-    /// The span of the entry, if it comes from a settings file.
+    /// The span of the entry, if it comes from a settings file and is not inherited. Only such an entry is reported as unused.
     pub place: Option<Span>,
 }
 
@@ -68,11 +71,13 @@ impl Allow {
     }
 }
 
-/// Describes the entry that accepts a finding, to follow "add". Unlike a comment, it is the same for every kind of input.
-pub(crate) fn describe_entry(rule: &Rule, subject: &str) -> String {
+/// Describes the entry that accepts a finding for a week, to follow "add". Unlike a comment, it is the same for every kind of input.
+pub(crate) fn describe_entry(rule: &Rule, subject: &str, now: Option<DateTime>) -> String {
     let subject = if subject.is_empty() { "*" } else { subject };
+    // Without a clock, an entry with `expires` would accept nothing.
+    let expires = now.map_or_default(|now| format!(", `expires = {}`", Expiry::a_week_after(now)));
     format!(
-        "an `[[allow]]` entry to cib-lint.toml with `rule = {:?}`, `subject = {subject:?}` and your `reason`",
+        "an `[[allow]]` entry to cib-lint.toml with `rule = {:?}`, `subject = {subject:?}`{expires} and your `reason`",
         rule.id
     )
 }

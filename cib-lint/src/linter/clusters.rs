@@ -138,7 +138,10 @@ impl Linter {
 
     /// Returns a review with a file for each source. `main_files` has the main file of the cluster of each.
     fn empty_review(&self, sources: &[SourceFile], main_files: &[usize]) -> Review {
-        let mut review = Review::default();
+        let mut review = Review {
+            now: self.config.now,
+            ..Review::default()
+        };
         review.report.rules.clone_from(&self.config.rules);
 
         let mut ids = BTreeMap::new();

@@ -4,7 +4,7 @@ use std::time::SystemTime;
 
 use super::checks;
 use super::document::is_placeholder;
-use crate::linter::allow::Allow;
+use crate::linter::allow::{Allow, Expiry};
 use crate::linter::selector::RuleSelection;
 use crate::linter::selector::RuleSelector;
 use cib_model::cluster::FencingHistory;
@@ -36,7 +36,8 @@ pub struct Config {
     /// The platform that the cluster will be upgraded to. Rules then check what it ships and supports. Its Pacemaker
     /// release is the default for [`target`](Self::target).
     pub platform: Option<&'static Platform>,
-    /// The current time. `None` skips time-dependent checks, so that a report depends only on the files.
+    /// The current time. `None` skips time-dependent checks, so that a report depends only on the files. An allow with
+    /// `expires` then accepts nothing.
     pub now: Option<DateTime>,
     /// The profiles whose vendor recommendations are checked.
     pub profiles: Vec<&'static Profile>,
@@ -54,8 +55,10 @@ pub struct Config {
     pub selected: Vec<RuleSelector>,
     /// Severity overrides. If several match a rule, the last wins.
     pub severities: Vec<(RuleSelector, Severity)>,
-    /// The findings to accept instead of reporting them.
+    /// The findings to accept instead of reporting them. This lacks the entries of a settings file that have `expires`.
     pub allows: Vec<Allow>,
+    /// The allows that accept findings only until a certain day.
+    pub(crate) expiring_allows: Vec<(Allow, Expiry)>,
     /// The platform that the cluster runs on, if the user has stated it.
     pub(crate) current_platform: Option<&'static Platform>,
     /// The types of the agents that lie beside the configuration. What is known about an agent of that name does not apply.
@@ -109,6 +112,7 @@ impl Default for Config {
             selected: Vec::new(),
             severities: Vec::new(),
             allows: Vec::new(),
+            expiring_allows: Vec::new(),
             current_platform: None,
             has_whole_crm_files: false,
             local_node: None,
@@ -174,6 +178,16 @@ impl Config {
     pub(crate) fn known_rules(&self) -> Vec<&'static Rule> {
         let checks = self.checks.iter().map(|check| check.rule);
         self.rules.iter().copied().chain(checks).collect()
+    }
+
+    /// Returns all allows, each with its expiry if that keeps it from accepting anything now.
+    pub(crate) fn all_allows(&self) -> impl Iterator<Item = (&Allow, Option<Expiry>)> {
+        let permanent = self.allows.iter().map(|allow| (allow, None));
+        let expiring = self.expiring_allows.iter().map(|(allow, expiry)| {
+            let is_valid = self.now.is_some_and(|now| expiry.includes(now));
+            (allow, (!is_valid).then_some(*expiry))
+        });
+        permanent.chain(expiring)
     }
 
     /// Returns the release of Pacemaker that the cluster will be upgraded to.

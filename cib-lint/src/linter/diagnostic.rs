@@ -115,6 +115,7 @@ impl Diagnostic {
             proposal: self.proposal,
             suggestion: None,
             is_fix_unverified: false,
+            has_expired_allow: false,
             shared: None,
         }
     }

@@ -2,6 +2,7 @@
 
 mod cluster;
 mod excuse;
+pub(crate) mod machines;
 mod order;
 mod outcome;
 pub(crate) mod plays;
@@ -12,6 +13,7 @@ use std::collections::BTreeSet;
 
 use cib_model::Span;
 use cib_model::internal::RollingUpgrade;
+use cib_model::value::DateTime;
 use cib_rules::{Rule, Severity, reading};
 pub(crate) use cluster::{ClusterResult, Past};
 pub(crate) use excuse::Excuse;
@@ -29,7 +31,7 @@ use crate::report::{Counts, FileReport, Report, ReportedFinding};
 pub struct Review {
     /// The files, with their findings.
     pub report: Report,
-    /// The indexes in [`Config::allows`](crate::linter::Config::allows) of the entries that matched nothing, although
+    /// The indexes in [`Config::all_allows`](crate::linter::Config::all_allows) of the entries that matched nothing, although
     /// their rules ran.
     pub(crate) unused_allows: Vec<usize>,
     /// The number of findings that a baseline has, and that no longer occur.
@@ -42,6 +44,8 @@ pub struct Review {
     pub(crate) is_tolerated: bool,
     /// Whether the CIB of the running cluster is among the files.
     pub(crate) is_live: bool,
+    /// The [time](crate::linter::Config::now) of the lint.
+    pub(crate) now: Option<DateTime>,
     /// The upgrades that were checked, such as "from Pacemaker 2.1.5 to Pacemaker 3.0.0".
     pub(crate) upgrades: BTreeSet<String>,
     /// Whether the clusters can be upgraded node by node, the worst answer first.
@@ -239,6 +243,7 @@ impl Review {
             cluster.main_file += files;
         }
 
+        self.now = self.now.or(other.now);
         self.clusters.extend(other.clusters);
         self.not_checked.extend(other.not_checked);
         self.upgrades.extend(other.upgrades);

@@ -19,6 +19,7 @@ use super::pass_options::PassOptions;
 use super::preview::{Previews, add_disturbance, add_proposals};
 use super::read_errors::malformed_libvirt_xml_finding;
 use super::related::RelatedFiles;
+use super::review::machines::ClusterMachines;
 use super::survey::CibInfo;
 use super::{Config, Diagnostics, Linter, checks, core_checks, threads};
 use crate::report::not_checked::unjudged;
@@ -50,6 +51,7 @@ impl Linter {
         info.inspect(file, cluster, &related.companions, self);
         if options.answers_core_checks {
             info.areas = core_checks::areas(cluster, &related.companions, self);
+            info.machines = ClusterMachines::new(cluster, &related.companions);
         }
 
         // Run the selected rules.
@@ -106,7 +108,7 @@ impl Linter {
         }
 
         // An allow for a resource also accepts the findings about its operations.
-        if !self.config.allows.is_empty() {
+        if self.config.all_allows().next().is_some() {
             add_owners(cluster, found.iter_mut());
         }
         found

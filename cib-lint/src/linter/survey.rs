@@ -14,6 +14,7 @@ use foldhash::HashSet;
 use super::core_checks::verdict::NodeVerdict;
 use super::document::is_placeholder;
 use super::review::Review;
+use super::review::machines::ClusterMachines;
 use super::{Config, Linter};
 use crate::report::core_outcome::CoreOutcomes;
 use crate::report::identity::Identity;
@@ -24,6 +25,7 @@ use crate::report::profile_hint::profile_hint;
 #[derive(Default)]
 pub(super) struct CibInfo {
     pub(super) identity: Identity,
+    pub(super) machines: ClusterMachines,
     pub(super) release: Option<(Version, ReleaseOrigin)>,
     pub(super) profile_note: Option<String>,
     /// The tool whose syntax the CIB uses. `None` for XML.
@@ -181,6 +183,7 @@ impl CibInfo {
         }
         if has_cib {
             result.identity = self.identity.redacted(secrets).with_inventory_of(source);
+            result.machines = self.machines.redacted(secrets);
             result.release = self.release;
             result.profile_note = self.profile_note;
             result.offline_nodes = self.offline_nodes;

@@ -58,6 +58,8 @@ pub struct ReportedFinding {
     /// The parts of the help, if it has a command or an effect.
     pub(crate) suggestion: Option<Box<Suggestion>>,
     pub(crate) is_fix_unverified: bool,
+    /// Whether only an allow that has expired would accept the finding. No baseline sets such a finding aside.
+    pub(crate) has_expired_allow: bool,
     /// Set if several plays use the file of the finding.
     pub(crate) shared: Option<Box<SharedBy>>,
 }

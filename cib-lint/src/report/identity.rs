@@ -17,7 +17,7 @@ const MAX_NODES: usize = 4;
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Identity {
     name: Option<String>,
-    /// The name in `corosync.conf`. Unlike that in the CIB, it never tells two clusters apart.
+    /// The name in `corosync.conf`. Unlike that in the CIB, it does not count for [`differs_from`](Self::differs_from).
     #[serde(skip)]
     corosync_name: Option<String>,
     nodes: BTreeSet<String>,
@@ -90,6 +90,18 @@ impl Identity {
         let have_nodes = !self.nodes.is_empty() && !other.nodes.is_empty();
         names.is_some_and(|(one, other)| one != other)
             || (have_nodes && self.nodes.is_disjoint(&other.nodes))
+    }
+
+    /// Returns whether both clusters have a name, and these differ. A copied CIB can still have the name of its original,
+    /// so `corosync.conf` counts too.
+    pub(crate) fn has_other_name(&self, other: &Self) -> bool {
+        let in_corosync = [self, other].map(|identity| identity.corosync_name.as_deref());
+        [in_corosync, [self.name(), other.name()]]
+            .into_iter()
+            .any(|names| match names {
+                [Some(one), Some(other)] => one != other && !is_unknown(one) && !is_unknown(other),
+                _ => false,
+            })
     }
 
     /// Returns whether the clusters have the same name, or a node in common.

@@ -144,12 +144,20 @@ pub(crate) enum Omission {
     EmptyFile,
     /// Such a file with a text that is no configuration.
     UnknownFile,
+    /// The custom checks or `strict` of a settings file that a nearer one hides.
+    HiddenSettings {
+        /// Whether the clusters of the nearer file are checked with `--strict`.
+        is_strict: bool,
+    },
 }
 
 impl Omission {
     /// Returns whether `--strict` fails for it.
     pub(crate) fn fails_strict(self) -> bool {
-        matches!(self, Self::LargePrediction | Self::EmptyFile)
+        matches!(
+            self,
+            Self::LargePrediction | Self::EmptyFile | Self::HiddenSettings { is_strict: true }
+        )
     }
 }
 

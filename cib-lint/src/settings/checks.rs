@@ -6,6 +6,9 @@ mod names;
 mod overrides;
 mod requirements;
 
+use std::ops::Range;
+use std::path::{Path, PathBuf};
+
 use cib_model::SourceFile;
 use cib_model::text::{prose_list, quote_value};
 use cib_rules::{Area, Category, ProfileOverride, Rule, Severity};
@@ -14,6 +17,7 @@ use requirements::SECTIONS;
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
+use super::files::{SettingsFile, is_same_file, read_source};
 use super::{SettingsError, invalid_setting, severity, toml_error};
 use crate::linter::checks::selection::{FAMILIES, Selection};
 use crate::linter::checks::setting::Section;
@@ -37,43 +41,79 @@ const KEYS: [&str; 12] = [
     "where",
 ];
 
-/// The checks and overrides of a settings file and of the files that it names.
+/// The checks and overrides of some settings files, and of the files that they name.
 #[derive(Debug, Default)]
 pub(super) struct Standard {
     pub(super) checks: Vec<Check>,
+    /// The file that defines each check.
+    pub(super) files: Vec<PathBuf>,
     pub(super) overrides: Vec<ProfileOverride>,
+    /// The files that `checks` names.
+    pub(super) included: Vec<PathBuf>,
+    /// The positions of the checks that each settings file defines or names.
+    ranges: Vec<Range<usize>>,
 }
 
 impl Standard {
+    /// Reads the tables of these files in their order. Those that a file names come before its own.
+    pub(super) fn read(files: &[&SettingsFile]) -> Result<Self, SettingsError> {
+        let mut standard = Self::default();
+        for file in files {
+            let start = standard.checks.len();
+            for name in &file.keys.checks {
+                let path = file.folder().join(name.get_ref());
+                let mut known = files
+                    .iter()
+                    .map(|file| &file.path)
+                    .chain(&standard.included);
+                if known.any(|known| is_same_file(known, &path)) {
+                    continue;
+                }
+                let source = read_source(&path).map_err(|error| file.invalid(name, &error.0))?;
+                standard.add_file(&path, &source, true)?;
+                standard.included.push(path);
+            }
+            standard.add_file(&file.path, &file.source, false)?;
+            standard.ranges.push(start..standard.checks.len());
+        }
+        Ok(standard)
+    }
+
+    /// Returns the checks that each settings file defines or names.
+    pub(super) fn checks_by_settings_file(&self) -> impl Iterator<Item = &[Check]> {
+        self.ranges.iter().map(|range| &self.checks[range.clone()])
+    }
+
+    /// Returns the checks that one file defines itself.
+    pub(super) fn checks_in(&self, path: &Path) -> impl Iterator<Item = &Check> {
+        let checks = self.checks.iter().zip(&self.files);
+        checks.filter_map(move |(check, file)| (file == path).then_some(check))
+    }
+
     /// Adds the tables of a file. A file that `checks` names may have no other keys.
-    pub(super) fn read(
+    fn add_file(
         &mut self,
+        path: &Path,
         source: &SourceFile,
         is_included: bool,
     ) -> Result<(), SettingsError> {
         let document = DeTable::parse(source.text()).map_err(|error| toml_error(source, &error))?;
         let document = Spanned::new(document.span(), DeValue::Table(document.into_inner()));
-        let result = self.add(Entry::root(&document), source, is_included);
-        result.map_err(|mistake| invalid_setting(source, &mistake.span, &mistake.message))
-    }
-
-    fn add(
-        &mut self,
-        root: Entry<'_>,
-        source: &SourceFile,
-        is_included: bool,
-    ) -> Result<(), Mistake> {
-        if is_included {
-            root.reject_other_keys(&["check", "override"])?;
-        }
-        for table in root.tables("check")? {
-            let check = self.check(table, source)?;
-            self.checks.push(check);
-        }
-        for table in root.tables("override")? {
-            self.overrides.extend(overrides::read(table)?);
-        }
-        Ok(())
+        let root = Entry::root(&document);
+        let mut add = || {
+            if is_included {
+                root.reject_other_keys(&["check", "override"])?;
+            }
+            for table in root.tables("check")? {
+                self.checks.push(self.check(table, source)?);
+                self.files.push(path.to_owned());
+            }
+            for table in root.tables("override")? {
+                self.overrides.extend(overrides::read(table)?);
+            }
+            Ok(())
+        };
+        add().map_err(|mistake: Mistake| invalid_setting(source, &mistake.span, &mistake.message))
     }
 
     fn check(&self, table: Entry<'_>, source: &SourceFile) -> Result<Check, Mistake> {
@@ -86,8 +126,9 @@ impl Standard {
                 "write the id in lower-case letters, digits and `-`, such as `fence-monitor`",
             ));
         }
-        if self.checks.iter().any(|it| it.rule.id == id) {
-            return Err(name.mistake(format!("there is already a check `{id}`")));
+        if let Some(known) = self.checks.iter().position(|it| it.rule.id == id) {
+            let file = self.files[known].display();
+            return Err(name.mistake(format!("there is already a check `{id}` in `{file}`")));
         }
 
         let mut selection = selection(table)?;
@@ -201,11 +242,12 @@ fn selection(table: Entry<'_>) -> Result<Option<Selection>, Mistake> {
 }
 
 /// Masks the secrets that the checks of a file compare with, because a report can show the file.
-pub(super) fn masked(source: &SourceFile, checks: &[Check]) -> SourceFile {
+pub(super) fn masked<'c>(
+    source: &SourceFile,
+    checks: impl Iterator<Item = &'c Check>,
+) -> SourceFile {
     let mut text = source.text().to_owned();
-    let requirements = checks
-        .iter()
-        .flat_map(|it| it.filters.iter().chain(&it.requirements));
+    let requirements = checks.flat_map(|it| it.filters.iter().chain(&it.requirements));
     for range in requirements.flat_map(|it| it.condition.secrets.clone()) {
         let bytes = text[range.clone()].bytes();
         let mask: String = bytes

@@ -3,7 +3,8 @@
 use serde::Deserialize;
 use toml::Spanned;
 
-use super::{Reader, SettingsError, pattern};
+use super::files::SettingsFile;
+use super::{SettingsError, pattern};
 use crate::drill::known_case::KnownCase;
 
 #[derive(Debug, Default, Deserialize)]
@@ -20,10 +21,10 @@ struct AllowTable {
     reason: Spanned<String>,
 }
 
-impl Reader<'_> {
+impl SettingsFile {
     /// Validates the `[[drill.allow]]` entries.
-    pub(super) fn known_cases(&self, drill: &DrillTable) -> Result<Vec<KnownCase>, SettingsError> {
-        let cases = drill.allow.iter().map(|table| {
+    pub(super) fn known_cases(&self) -> Result<Vec<KnownCase>, SettingsError> {
+        let cases = self.keys.drill.allow.iter().map(|table| {
             self.value(&table.reason, |reason| match reason.trim() {
                 "" => Err("add the reason for accepting this result".to_owned()),
                 _ => Ok(()),

@@ -2,7 +2,10 @@
 
 mod accepted;
 mod adoption;
+mod expiry;
+mod extend;
 mod external_rules;
+mod hidden;
 pub(crate) mod own_checks;
 mod selection;
 

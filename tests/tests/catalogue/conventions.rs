@@ -4,7 +4,9 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-use cib_rules::internal::{CHANGE_CAUSES_OUTAGE, MACHINE_OF_ANOTHER_NODE};
+use cib_rules::internal::{
+    CHANGE_CAUSES_OUTAGE, MACHINE_OF_ANOTHER_CLUSTER, MACHINE_OF_ANOTHER_NODE,
+};
 use cib_rules::{ALL, Example, Rule, find};
 use cib_tests::cases;
 
@@ -56,10 +58,15 @@ fn rule_has_few_bad_examples_and_one_good() {
     for rule in ALL {
         let shown = (rule.bad.len(), rule.good.len());
         // An example is one configuration, and these rules need two.
-        let is_about_change = [CHANGE_CAUSES_OUTAGE, MACHINE_OF_ANOTHER_NODE].contains(rule);
+        let needs_two = [
+            CHANGE_CAUSES_OUTAGE,
+            MACHINE_OF_ANOTHER_CLUSTER,
+            MACHINE_OF_ANOTHER_NODE,
+        ]
+        .contains(rule);
         assert_eq!(
             matches!(shown, (1 | 2, 1)),
-            !is_about_change,
+            !needs_two,
             "{}: {shown:?}",
             rule.id
         );

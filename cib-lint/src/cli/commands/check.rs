@@ -45,6 +45,12 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     let mut not_checked = inputs.not_checked();
     let copies = inputs.copies;
     let (scopes, jobs) = scope::assign(&args, inputs.clusters)?;
+    for entry in scopes.iter().filter_map(|scope| scope.hidden.as_ref()) {
+        // Several files can extend the one that hides.
+        if !not_checked.contains(entry) {
+            not_checked.push(entry.clone());
+        }
+    }
 
     // `--diff` prints the fixes instead of a report.
     if args.fixes.diff {
@@ -69,7 +75,10 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     }
 
     // Lint all clusters.
-    let run_scopes: Vec<_> = scopes.iter().map(run_scope).collect();
+    let run_scopes: Vec<_> = scopes
+        .iter()
+        .map(|scope| run_scope(scope, &scopes))
+        .collect();
     let run_jobs = run_jobs(&jobs);
     let mut run = Run::lint(&run_scopes, &run_jobs, not_checked, Parallel);
     baseline::apply_all(&scopes, &copies, &mut run)?;
@@ -160,11 +169,13 @@ fn report_stream(args: &LintArgs, jobs: &[ClusterJob<InputFile>]) -> Stream {
     }
 }
 
-fn run_scope(scope: &SettingsScope) -> Scope<'_> {
+fn run_scope<'s>(scope: &'s SettingsScope, all: &[SettingsScope]) -> Scope<'s> {
     let args = &scope.args;
+    // The clusters that inherit an allow may need it.
+    let is_inherited = all.iter().any(|other| other.extends(scope));
     Scope {
         linter: &scope.linter,
-        settings: scope.settings.as_ref(),
+        settings: scope.settings.as_ref().filter(|_| !is_inherited),
         gate: Gate {
             fail_on: args.fail_on.map(Into::into).or(Gate::default().fail_on),
             strict: args.strict,

@@ -10,10 +10,12 @@ use foldhash::HashSet;
 
 use crate::cli::args::{InitArgs, LintArgs};
 use crate::cli::input::{self, InputError, InputFile};
+use crate::cli::settings::scope::{self, ClusterJob, SettingsScope};
 use crate::cli::settings::{self, NAME};
-use crate::cli::{CommandResult, EXIT_CLEAN, EXIT_ERROR, output, select};
+use crate::cli::{CommandResult, EXIT_CLEAN, EXIT_ERROR, output};
+use crate::linter::analysis::free_xml_trees;
 use crate::linter::review::Review;
-use crate::linter::{Config, Linter};
+use crate::linter::shared_machines::{self, Linted};
 use crate::report::not_checked::Cause;
 use crate::report::{FileReport, ReportedFinding};
 use crate::system::atomic_write::{self, WriteError};
@@ -28,14 +30,8 @@ enum InitError {
     Unparsable { name: String, rule: &'static str },
     #[error("{0} already exists; edit it, or delete it first")]
     Exists(String),
-    #[error(
-        "a new settings file would hide the checks in {0}; add the `[[allow]]` entries there, or use a baseline"
-    )]
-    HidesChecks(String),
     #[error("cannot write {name}: {reason}")]
     Unwritable { name: String, reason: WriteError },
-    #[error(transparent)]
-    Input(#[from] InputError),
 }
 
 const HEADER: &str = "\
@@ -61,33 +57,59 @@ pub(in crate::cli) fn init(args: &InitArgs) -> CommandResult {
     if !inputs.is_complete() {
         return Ok(EXIT_ERROR);
     }
-    write_all(&findings(inputs.clusters)?)?;
+    if inputs.clusters.is_empty() {
+        return Err(InputError::Nothing.into());
+    }
+
+    let mut paths = inputs
+        .clusters
+        .iter()
+        .flat_map(|files| settings_paths(files));
+    if let Some(path) = paths.find(|path| path.symlink_metadata().is_ok()) {
+        return Err(InitError::Exists(name(&path)).into());
+    }
+
+    // The new files extend the settings that apply so far.
+    let (scopes, jobs) = scope::assign(&LintArgs::default(), inputs.clusters)?;
+    write_all(&findings(&scopes, &jobs)?)?;
     Ok(EXIT_CLEAN)
+}
+
+fn name(path: &Path) -> String {
+    plain(&path.to_string_lossy()).into_owned()
 }
 
 /// Returns the findings by path of the settings file. Each cluster gets a file in its own folder, so that a finding
 /// accepted for one cluster is not accepted for the others.
 fn findings(
-    clusters: Vec<Vec<InputFile>>,
+    scopes: &[SettingsScope],
+    jobs: &[ClusterJob<InputFile>],
 ) -> Result<BTreeMap<PathBuf, Vec<ReportedFinding>>, InitError> {
-    if clusters.is_empty() {
-        return Err(InputError::Nothing.into());
-    }
-
-    let linter = Linter::new(Config {
-        rules: select::rules(&LintArgs::default(), &[]),
-        now: Some(crate::linter::config::system_time()),
-        ..Config::default()
-    })
-    .without_previews();
-
-    let mut findings: BTreeMap<_, Vec<_>> = BTreeMap::new();
-    for cluster in clusters {
-        let paths = settings_paths(&cluster);
-        let sources: Vec<_> = cluster.into_iter().map(|read| read.source).collect();
+    let linters: Vec<_> = scopes
+        .iter()
+        .map(|scope| scope.linter.without_previews())
+        .collect();
+    let mut linted = Vec::new();
+    for job in jobs {
+        let sources: Vec<_> = job.files.iter().map(|file| file.source.clone()).collect();
+        let linter = &linters[job.scope];
         let review = linter.lint_with_verdicts(&sources);
         ensure_parsed(&review)?;
-        for (path, file) in paths.into_iter().zip(&review.report.files) {
+        free_xml_trees(&sources);
+        linted.push((review, sources, linter));
+    }
+    shared_machines::report(linted.iter_mut().map(|(review, sources, linter)| Linted {
+        review,
+        sources,
+        linter,
+    }));
+
+    let mut findings: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for (job, (review, ..)) in jobs.iter().zip(&linted) {
+        for (path, file) in settings_paths(&job.files)
+            .into_iter()
+            .zip(&review.report.files)
+        {
             let own = findings.entry(path).or_default();
             own.extend(file.findings().flat_map(for_each_object));
         }
@@ -152,24 +174,13 @@ fn ensure_parsed(review: &Review) -> Result<(), InitError> {
     })
 }
 
-/// Writes each settings file atomically. If one of them already exists, nothing is written.
+/// Writes each settings file atomically.
 fn write_all(findings: &BTreeMap<PathBuf, Vec<ReportedFinding>>) -> Result<(), InitError> {
-    let name = |path: &Path| plain(&path.to_string_lossy()).into_owned();
-    if let Some(path) = findings.keys().find(|it| it.symlink_metadata().is_ok()) {
-        return Err(InitError::Exists(name(path)));
-    }
-
-    for folder in findings.keys().filter_map(|path| path.parent()) {
-        if let Some(outer) = settings::find_nearest(&Path::new(".").join(folder))
-            && !settings::own_checks(Some(&outer)).is_ok_and(|checks| checks.is_empty())
-        {
-            return Err(InitError::HidesChecks(name(&outer)));
-        }
-    }
-
-    for (path, findings) in findings {
+    // Look first: the file of one cluster must not extend the new file of another.
+    let bases: Vec<_> = findings.keys().map(|path| base_of(path)).collect();
+    for ((path, findings), base) in findings.iter().zip(bases) {
         let entries = entries(findings);
-        let written = atomic_write::create_shared(path, &text(&entries));
+        let written = atomic_write::create_shared(path, &text(base.as_deref(), &entries));
         written.map_err(|reason| InitError::Unwritable {
             name: name(path),
             reason,
@@ -183,6 +194,13 @@ fn write_all(findings: &BTreeMap<PathBuf, Vec<ReportedFinding>>) -> Result<(), I
     Ok(())
 }
 
+/// Returns the value of `extend` for a new settings file, if another one lies above it.
+fn base_of(path: &Path) -> Option<String> {
+    let folder = Path::new(".").join(path.parent()?);
+    let base = settings::find_nearest(&folder)?;
+    Some(settings::relative_path(&folder, &base))
+}
+
 /// Returns the first finding for each pair of rule and subject.
 fn entries(findings: &[ReportedFinding]) -> Vec<&ReportedFinding> {
     let mut seen = HashSet::default();
@@ -190,8 +208,8 @@ fn entries(findings: &[ReportedFinding]) -> Vec<&ReportedFinding> {
     findings.iter().filter(is_first).collect()
 }
 
-fn text(entries: &[&ReportedFinding]) -> String {
-    let mut text = HEADER.to_owned();
+fn text(base: Option<&str>, entries: &[&ReportedFinding]) -> String {
+    let mut text = base.map_or_default(|base| format!("extend = \"{base}\"\n\n")) + HEADER;
     for finding in entries {
         let rule = finding.rule.id;
         let subject = &finding.subject.id;

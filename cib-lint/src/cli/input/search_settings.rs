@@ -67,17 +67,13 @@ impl<'a> SearchSettings<'a> {
 
     /// An invalid settings file excludes nothing. It is reported when its clusters are checked.
     fn compile(&self, file: &Path) -> Option<Gitignore> {
-        let lines = if self.args.exclude.is_empty() {
-            Settings::read(file).ok()?.exclude
+        let (folder, lines) = if self.args.exclude.is_empty() {
+            let exclusions = Settings::read(file).ok()?.exclude;
+            (exclusions.folder, exclusions.patterns)
         } else {
-            self.args.exclude.clone()
+            (PathBuf::new(), self.args.exclude.clone())
         };
-        let mut builder = GitignoreBuilder::new(
-            Path::new(".")
-                .join(file.parent().unwrap_or(file))
-                .canonicalize()
-                .ok()?,
-        );
+        let mut builder = GitignoreBuilder::new(Path::new(".").join(folder).canonicalize().ok()?);
         for line in lines {
             builder.add_line(None, line.trim_start_matches("./")).ok()?;
         }

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use cib_model::SourceFile;
 use cib_model::input::FileKind;
 
+use super::hidden;
 use crate::cli::args::{Format, LintArgs, SettingsArgs, Target};
 use crate::cli::input::InputFile;
 use crate::cli::output::{Stream, overwrite};
@@ -14,7 +15,9 @@ use crate::drill::known_case::KnownCase;
 use crate::linter::config::system_time;
 use crate::linter::preview::Previews;
 use crate::linter::{Config, Linter};
+use crate::report::not_checked::NotChecked;
 use crate::settings::Settings;
+use crate::settings::files::is_same_file;
 use crate::settings::values::conflicting_profiles;
 use crate::system::privacy;
 
@@ -26,6 +29,10 @@ pub(in crate::cli) struct SettingsScope {
     pub(in crate::cli) linter: Linter,
     /// The results of the drill that the settings accept.
     pub(in crate::cli) known_cases: Vec<KnownCase>,
+    /// The files that `extend` and `checks` name.
+    included: Vec<PathBuf>,
+    /// The record that the settings file hides the checks of another.
+    pub(in crate::cli) hidden: Option<NotChecked>,
 }
 
 /// The files of a cluster, and the index of its scope.
@@ -158,20 +165,38 @@ impl SettingsScope {
 
         for included in settings.iter().flat_map(|it| &it.included) {
             log::debug!("settings: {} is included", included.display());
+            privacy::record_file(included);
             overwrite::check(&args, Some(included))?;
         }
 
-        let (of_file, known_cases, settings) = match settings {
-            Some(settings) => (settings.config, settings.known_cases, Some(settings.source)),
+        let hidden = match &settings {
+            Some(settings) if args.settings.config.is_none() => {
+                hidden::entry(settings, args.strict)
+            }
+            _ => None,
+        };
+        let (of_file, known_cases, included, settings) = match settings {
+            Some(it) => (it.config, it.known_cases, it.included, Some(it.source)),
             None => Default::default(),
         };
         let config = with_flags(of_file, &args, files)?;
         Ok(Self {
             linter: linter(config, &args, is_alone),
             known_cases,
+            included,
+            hidden,
             settings,
             args,
         })
+    }
+
+    /// Returns whether the settings of this scope inherit those of another.
+    pub(in crate::cli) fn extends(&self, other: &Self) -> bool {
+        let Some(file) = &other.settings else {
+            return false;
+        };
+        let mut included = self.included.iter();
+        included.any(|path| is_same_file(path, Path::new(file.name())))
     }
 }
 

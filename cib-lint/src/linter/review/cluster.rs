@@ -7,6 +7,7 @@ use cib_model::internal::ReleaseOrigin;
 use cib_rules::{Area, CoreCheck};
 
 use super::excuse::Excuse;
+use super::machines::ClusterMachines;
 use crate::linter::core_checks::changes::Decline;
 use crate::linter::core_checks::verdict::NodeVerdict;
 use crate::report::core_outcome::CoreOutcomes;
@@ -20,6 +21,8 @@ pub(crate) struct ClusterResult {
     pub(crate) main_file: usize,
     /// Empty without a CIB.
     pub(crate) identity: Identity,
+    /// The machines that it fences, for the comparison with the other clusters of a run.
+    pub(crate) machines: ClusterMachines,
     /// The release of Pacemaker that was assumed. `None` without a readable CIB.
     pub(crate) release: Option<(Version, ReleaseOrigin)>,
     /// The verdict on each node. Empty unless the nodes are listed or named.

@@ -7,17 +7,17 @@ use std::collections::BTreeSet;
 use cib_model::SourceFile;
 use cib_model::secrets::Secrets;
 use cib_model::text::quote_value;
-use cib_rules::finding::{Affected, Finding};
-use cib_rules::internal::ids;
+use cib_rules::finding::Finding;
+use cib_rules::internal::{MACHINE_OF_ANOTHER_CLUSTER, ids};
 use cib_rules::{Rule, Severity, Subject, reading};
 use foldhash::HashMap;
 use index::{CommentSweep, SettingsIndex};
 
-use crate::linter::Linter;
-use crate::linter::allow::{Allow, Directives};
+use crate::linter::allow::{Allow, Directives, Expiry};
 use crate::linter::core_checks::verdict::{Fenceability, NodeVerdict};
 use crate::linter::diagnostic::Diagnostic;
 use crate::linter::review::{Excuse, Review};
+use crate::linter::{Config, Linter};
 use crate::report::not_checked::{Cause, NotChecked, Topic};
 use crate::report::objects::quoted_names;
 use crate::report::state::State;
@@ -42,10 +42,10 @@ impl Review {
                 .extend(objects.map(|object| &*object.id));
         }
 
-        let allows = self.unused_allows.iter();
-        let allows = allows.filter_map(|at| linter.config().allows.get(*at));
-        let findings: Vec<_> = allows
-            .filter_map(|allow| {
+        let allows: Vec<_> = linter.config().all_allows().collect();
+        let unused = self.unused_allows.iter().filter_map(|at| allows.get(*at));
+        let findings: Vec<_> = unused
+            .filter_map(|(allow, _)| {
                 let finding = allow.unused_finding(subjects.get(allow.rule.id))?;
                 Some(linter.report_ineffective_allow(finding, settings, &secrets))
             })
@@ -67,7 +67,7 @@ impl Linter {
         mut review: Review,
         sources: &[SourceFile],
     ) -> Review {
-        let mut matcher = AllowMatcher::new(&self.config().allows, Secrets::of(sources));
+        let mut matcher = AllowMatcher::new(self.config(), Secrets::of(sources));
         for (source, file) in sources.iter().zip(&mut review.report.files) {
             for finding in &mut file.all_findings {
                 self.override_severity(finding);
@@ -85,11 +85,10 @@ impl Linter {
         let runs = |allow: &Allow| self.can_tell_unused(allow.rule);
         let unused = self
             .config()
-            .allows
-            .iter()
+            .all_allows()
             .zip(&matcher.used)
             .enumerate()
-            .filter(|(_, (allow, used))| !**used && runs(allow));
+            .filter(|(_, ((allow, _), used))| !**used && runs(allow));
         review.unused_allows = unused.map(|(at, _)| at).collect();
         review.report.update_effective_severities();
         review.accept_unread_commands();
@@ -98,7 +97,9 @@ impl Linter {
 
     /// Returns whether an allow of a rule is unused if it matches nothing.
     fn can_tell_unused(&self, rule: &Rule) -> bool {
-        self.reports_all_of(rule) && !is_about_change(rule)
+        // These rules need further files, which this run may lack.
+        let compares_files = is_about_change(rule) || rule == MACHINE_OF_ANOTHER_CLUSTER;
+        self.reports_all_of(rule) && !compares_files
     }
 
     /// Applies the configured severity override to a finding.
@@ -132,8 +133,13 @@ impl Linter {
 
 /// Matches the findings of one cluster with the allows.
 struct AllowMatcher<'c> {
-    allows: &'c [Allow],
+    /// The result of [`Config::all_allows`].
+    allows: Vec<(&'c Allow, Option<Expiry>)>,
+    /// The allows that are valid now.
     index: SettingsIndex<'c>,
+    /// The other allows.
+    expired: SettingsIndex<'c>,
+    has_clock: bool,
     /// Whether each of `allows` has matched a finding.
     used: Vec<bool>,
     /// The number of accepted findings.
@@ -145,11 +151,19 @@ struct AllowMatcher<'c> {
 }
 
 impl<'c> AllowMatcher<'c> {
-    fn new(allows: &'c [Allow], secrets: Secrets<'c>) -> Self {
+    fn new(config: &'c Config, secrets: Secrets<'c>) -> Self {
+        let allows: Vec<_> = config.all_allows().collect();
+        let [index, expired] = [false, true].map(|is_expired| {
+            let all = allows.iter().enumerate();
+            let wanted = all.filter(|(_, (_, expiry))| expiry.is_some() == is_expired);
+            SettingsIndex::new(wanted.map(|(at, (allow, _))| (at, *allow)))
+        });
         Self {
-            allows,
-            index: SettingsIndex::new(allows),
             used: vec![false; allows.len()],
+            allows,
+            index,
+            expired,
+            has_clock: config.now.is_some(),
             accepted: 0,
             notes: Vec::new(),
             secrets,
@@ -176,6 +190,7 @@ impl<'c> AllowMatcher<'c> {
                 if let Some(reason) = reason.or_else(|| self.accept_objects(finding)) {
                     self.accept(finding, reason);
                 }
+                self.note_expiry(finding);
             }
         }
         let unused = comment_allows
@@ -197,6 +212,7 @@ impl<'c> AllowMatcher<'c> {
             if let Some(reason) = self.reason(&finding) {
                 self.accept(&mut finding, reason);
             }
+            self.note_expiry(&mut finding);
             file.all_findings.push(finding);
         }
 
@@ -235,7 +251,7 @@ impl<'c> AllowMatcher<'c> {
             let covering = self.index.covering(rule, &Subject::new("node", &node.node));
             let excuse = match mark_used(covering, &mut self.used) {
                 _ if !linter.is_enabled(rule.id) => Excuse::Ignore,
-                Some(allow) => Excuse::Allow(self.redact(&self.allows[allow].reason)),
+                Some(allow) => Excuse::Allow(self.redact(&self.allows[allow].0.reason)),
                 None if linter.configured_severity(rule) == Some(Severity::Info) => {
                     Excuse::Severity
                 }
@@ -254,7 +270,12 @@ impl<'c> AllowMatcher<'c> {
 
         let mut unnamed = Vec::new();
         for affected in &finding.objects.affected {
-            if mark_used(self.covering(finding.rule, affected), &mut self.used).is_none() {
+            if mark_used(
+                self.index.covering_object(finding.rule, affected),
+                &mut self.used,
+            )
+            .is_none()
+            {
                 unnamed.push(affected.object.id.clone());
             }
         }
@@ -272,28 +293,19 @@ impl<'c> AllowMatcher<'c> {
         }
     }
 
-    /// Returns the allows that name one object of a finding.
-    fn covering(&self, rule: &Rule, affected: &Affected) -> Vec<usize> {
-        let names = affected.aliases.iter().chain([&affected.object.id]);
-        let subjects = names.map(|name| Subject::new(affected.object.kind, name));
-        subjects
-            .flat_map(|subject| self.index.covering(rule, &subject))
-            .collect()
-    }
-
     /// Accepts single objects of a finding that stands for several. Returns a reason if none of them remains.
     fn accept_objects(&mut self, finding: &mut ReportedFinding) -> Option<&'c str> {
         let mut covering = Vec::new();
         let mut open = finding.objects.affected.clone();
         open.retain(|affected| {
             let before = covering.len();
-            covering.extend(self.covering(finding.rule, affected));
+            covering.extend(self.index.covering_object(finding.rule, affected));
             covering.len() == before
         });
 
         let first = mark_used(covering, &mut self.used)?;
         if open.is_empty() {
-            return Some(&self.allows.get(first)?.reason);
+            return Some(&self.allows[first].0.reason);
         }
         let ids: Vec<_> = open
             .iter()
@@ -306,16 +318,32 @@ impl<'c> AllowMatcher<'c> {
 
     /// Returns the reason for which the settings accept a finding.
     fn reason(&mut self, finding: &ReportedFinding) -> Option<&'c str> {
-        let mut covering = self.index.covering(finding.rule, &finding.subject);
-        if let Some(owner) = finding.owner.as_deref() {
-            covering.extend(
-                self.index
-                    .covering(finding.rule, &Subject::new("primitive", owner)),
-            );
-        }
+        let first = mark_used(self.index.covering_subject(finding), &mut self.used)?;
+        Some(&self.allows[first].0.reason)
+    }
 
-        let first = mark_used(covering, &mut self.used)?;
-        Some(&self.allows.get(first)?.reason)
+    /// Says in an open finding that its allow has expired.
+    fn note_expiry(&mut self, finding: &mut ReportedFinding) {
+        let mut covering = self.expired.covering_subject(finding);
+        for affected in &finding.objects.affected {
+            covering.extend(self.expired.covering_object(finding.rule, affected));
+        }
+        let latest = covering.iter().filter_map(|at| self.allows[*at].1).max();
+        mark_used(covering, &mut self.used);
+
+        if let Some(expiry) = latest
+            && finding.is_open()
+        {
+            let remark = if self.has_clock {
+                format!("its `[[allow]]` expired on {expiry}")
+            } else {
+                format!("its `[[allow]]` is valid until {expiry}, but the current date is unknown")
+            };
+            finding.message = format!("{} ({remark})", finding.message);
+            finding.has_expired_allow = true;
+            // The message for several findings would lack the remark.
+            finding.plural = None;
+        }
     }
 }
 

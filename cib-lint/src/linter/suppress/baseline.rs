@@ -186,7 +186,7 @@ impl Baseline {
         for &file in &wanted {
             let file = &mut review.report.files[file];
             file.sort();
-            planned::offer_allows(file);
+            planned::offer_allows(file, review.now);
         }
         review.report.update_effective_severities();
         worse::report_ambiguous(&self, review, &own_clusters, &clusters);
@@ -320,6 +320,8 @@ impl Baseline {
         let mut known_ids = HashSet::default();
         for (finding, result) in file.findings_mut().zip(results) {
             match result {
+                // The baseline was checked with the same entry, or saved after it had expired.
+                _ if finding.has_expired_allow => {}
                 Novelty::Known => {
                     finding.state = State::Known;
                     known_ids.insert(finding.id);
@@ -334,7 +336,10 @@ impl Baseline {
         if self.lacks_consequences {
             for finding in file.findings_mut() {
                 let has_known_cause = finding.cause.is_some_and(|id| known_ids.contains(&id));
-                if has_known_cause && ONCE_IMPLIED.contains(&finding.rule.id) {
+                if has_known_cause
+                    && !finding.has_expired_allow
+                    && ONCE_IMPLIED.contains(&finding.rule.id)
+                {
                     finding.state = State::Known;
                 }
             }

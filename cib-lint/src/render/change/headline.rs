@@ -54,6 +54,9 @@ pub(super) fn headline(
                 Some(format!("changes {file}, which is skipped as a copy")),
             ),
             (Some(Omission::EmptyFile), _) => (Rank::Skipped, Some(format!("{file} is empty"))),
+            (Some(Omission::HiddenSettings { .. }), _) => {
+                (Rank::Skipped, Some(format!("{file} hides other settings")))
+            }
             (Some(_), _) => (
                 Rank::Skipped,
                 Some(format!("skips {file}, which is no configuration")),

@@ -198,6 +198,7 @@ fn open_question(review: &Review, rows: &[Row]) -> Option<String> {
             Omission::PartOfPrediction => {
                 "some effects of the change were not predicted".to_owned()
             }
+            Omission::HiddenSettings { .. } => format!("{} hides other settings", entry.file),
             Omission::EmptyFile => format!("{} is empty", entry.file),
             Omission::ChangedCopy | Omission::UnknownFile => format!("{} was skipped", entry.file),
         })

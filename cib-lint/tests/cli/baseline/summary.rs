@@ -359,10 +359,12 @@ pub(super) fn accept_as_printed(sandbox: &Sandbox) -> i32 {
     for code in ran.stdout.split('`') {
         if code.starts_with("rule = ") {
             settings.extend(["[[allow]]\nreason = 'planned'\n", code, "\n"]);
-        } else if code.starts_with("subject = ") {
+        } else if code.starts_with("subject = ") || code.starts_with("expires = ") {
             settings.extend([code, "\n"]);
         }
     }
+    // That is a week after the time of the review.
+    assert!(settings.contains("expires = 2027-01-12\n"), "{ran:?}");
     sandbox.write("cib-lint.toml", settings);
     review(sandbox, "markdown").code
 }

@@ -1,16 +1,22 @@
 //! Identifies the machine that fencing switches for each node, whichever device or agent reaches it.
 
+use std::fmt;
+use std::net::IpAddr;
+
 use super::device::machines::switched_machines;
 use super::device::selectors::{SELECTORS, is_default_port, selectors};
 use crate::cluster::fencing::FenceDevice;
 use crate::cluster::{Cluster, host_name};
 use crate::facts::Through;
+use crate::libvirt::is_loopback;
 use crate::libvirt::uri::parse_hypervisor_uri;
 use crate::text::hash::HashMap;
+use crate::text::quote_value;
+use crate::value::placeholder::{is_stand_in, is_unknown};
 
 /// A domain on a hypervisor, the computer of a BMC, or an outlet of a switch.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Machine<'c> {
+pub struct Machine {
     /// The kind of the machine.
     pub kind: MachineKind,
     /// The domain, the outlet, or the address of the BMC.
@@ -18,7 +24,7 @@ pub struct Machine<'c> {
     /// The hypervisor or switch. `None` for a BMC, and if the device does not name it, as with multicast.
     pub host: Option<String>,
     /// The values that select one of several hypervisors, switches or BMCs at the same address, such as `ipport`.
-    pub selectors: Vec<&'c str>,
+    pub selectors: Vec<String>,
 }
 
 /// The kind of a [`Machine`].
@@ -32,9 +38,9 @@ pub enum MachineKind {
     Outlet,
 }
 
-impl Machine<'_> {
+impl Machine {
     /// Returns whether both can be the same machine. A host that is not named can be any.
-    pub fn may_be(&self, other: &Machine<'_>) -> bool {
+    pub fn may_be(&self, other: &Self) -> bool {
         if self.kind != other.kind || self.name != other.name {
             return false;
         }
@@ -48,7 +54,34 @@ impl Machine<'_> {
 
     /// Returns whether the values identify one machine.
     pub fn is_certain(&self) -> bool {
-        self.kind == MachineKind::Board || self.host.is_some()
+        self.address().is_some()
+    }
+
+    /// Returns the hypervisor, switch or BMC.
+    pub fn address(&self) -> Option<&str> {
+        match self.kind {
+            MachineKind::Board => Some(&self.name),
+            MachineKind::Domain | MachineKind::Outlet => self.host.as_deref(),
+        }
+    }
+}
+
+impl fmt::Display for Machine {
+    /// Writes a phrase such as "domain `vm2` on `kvm1`".
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let noun = match self.kind {
+            MachineKind::Domain => "domain",
+            MachineKind::Board => "BMC",
+            MachineKind::Outlet => "outlet",
+        };
+        write!(f, "{noun} {}", quote_value(&self.name))?;
+        if let Some(host) = &self.host {
+            write!(f, " on {}", quote_value(host))?;
+        }
+        if !self.selectors.is_empty() {
+            write!(f, " at {}", quote_value(&self.selectors.join(" ")))?;
+        }
+        Ok(())
     }
 }
 
@@ -67,7 +100,56 @@ pub struct NodeMachine<'c> {
     /// The device.
     pub device: &'c FenceDevice<'c>,
     /// The machine.
-    pub machine: Machine<'c>,
+    pub machine: Machine,
+}
+
+impl NodeMachine<'_> {
+    /// Returns whether the values mean the same machine in any configuration that has them.
+    pub fn is_unambiguous(&self) -> bool {
+        let machine = &self.machine;
+        let Some(address) = machine.address() else {
+            return false;
+        };
+
+        // The id of the device stands for a selector whose value is unknown.
+        if machine
+            .selectors
+            .iter()
+            .any(|value| value == self.device.id())
+        {
+            return false;
+        }
+        let selectors = machine.selectors.iter().map(String::as_str);
+        let mut values = selectors.chain([address, &machine.name]);
+        !repeats_at_every_site(address)
+            && !values.any(|value| is_unknown(value) || is_stand_in(value))
+    }
+}
+
+/// Returns whether an address leads to another machine on each host or link.
+fn repeats_at_every_site(address: &str) -> bool {
+    /// The host, as seen from the default networks of LXC, Docker, QEMU, VirtualBox and vagrant-libvirt.
+    const GATEWAYS: [&str; 6] = [
+        "10.0.3.1",
+        "172.17.0.1",
+        "10.0.2.2",
+        "192.168.56.1",
+        "192.168.121.1",
+        "_gateway",
+    ];
+    if is_loopback(address) || GATEWAYS.contains(&address) {
+        return true;
+    }
+
+    let without_zone = address.split('%').next().unwrap_or(address);
+    match without_zone.trim_matches(['[', ']']).parse() {
+        Ok(IpAddr::V4(ip)) => {
+            let is_libvirt_default = matches!(ip.octets(), [192, 168, 122, _]);
+            is_libvirt_default || ip.is_link_local() || ip.is_multicast()
+        }
+        Ok(IpAddr::V6(ip)) => ip.is_unicast_link_local() || ip.is_multicast(),
+        Err(_) => false,
+    }
 }
 
 /// Returns the machines of all targets, as far as the configuration shows them. The BMC or outlet of a hypervisor, as a
@@ -134,7 +216,7 @@ fn machines<'c>(
     device: &'c FenceDevice<'c>,
     kind: MachineKind,
     plug: Option<&'c str>,
-) -> Vec<Machine<'c>> {
+) -> Vec<Machine> {
     // Any hypervisor can answer a multicast address.
     let endpoint = cluster.endpoint(device);
     let host = endpoint.filter(|it| it.through != Through::Multicast);
@@ -144,7 +226,7 @@ fn machines<'c>(
         kind,
         name: name.to_owned(),
         host: host.clone(),
-        selectors: selectors.to_vec(),
+        selectors: selectors.iter().map(|value| (*value).to_owned()).collect(),
     };
 
     if kind != MachineKind::Board {

@@ -1,6 +1,7 @@
 //! Finds the allows that cover a finding, without trying all of them.
 
 use cib_model::internal::StableSort as _;
+use cib_rules::finding::Affected;
 use cib_rules::{Rule, Subject};
 use foldhash::HashMap;
 
@@ -17,9 +18,10 @@ pub(super) struct SettingsIndex<'c> {
 }
 
 impl<'c> SettingsIndex<'c> {
-    pub(super) fn new(allows: &'c [Allow]) -> Self {
+    /// Indexes some of the allows, each with its position among all.
+    pub(super) fn new(allows: impl Iterator<Item = (usize, &'c Allow)>) -> Self {
         let mut index = Self::default();
-        for (at, allow) in allows.iter().enumerate() {
+        for (at, allow) in allows {
             let rule = allow.rule.original_id();
             let subject = allow.subject.as_str();
             index
@@ -41,6 +43,24 @@ impl<'c> SettingsIndex<'c> {
         let all = exact.into_iter().chain(patterns).flatten();
         let covering = all.filter(|(_, allow)| allow.covers(rule, subject));
         covering.map(|(at, _)| *at).collect()
+    }
+
+    /// Returns the allows that name the subject of a finding, or the resource of its operation.
+    pub(super) fn covering_subject(&self, finding: &ReportedFinding) -> Vec<usize> {
+        let mut covering = self.covering(finding.rule, &finding.subject);
+        if let Some(owner) = finding.owner.as_deref() {
+            covering.extend(self.covering(finding.rule, &Subject::new("primitive", owner)));
+        }
+        covering
+    }
+
+    /// Returns the allows that name one object of a finding.
+    pub(super) fn covering_object(&self, rule: &Rule, affected: &Affected) -> Vec<usize> {
+        let names = affected.aliases.iter().chain([&affected.object.id]);
+        let subjects = names.map(|name| Subject::new(affected.object.kind, name));
+        subjects
+            .flat_map(|subject| self.covering(rule, &subject))
+            .collect()
     }
 }
 

@@ -3,6 +3,7 @@
 //! The help of these rules is for an audit, which finds a state that was forgotten. A change asks for it.
 
 use cib_model::internal::is_drbd_constraint;
+use cib_model::value::DateTime;
 use cib_rules::Severity;
 use cib_rules::internal::ids;
 
@@ -19,13 +20,13 @@ const RULES: [&str; 6] = [
 ];
 
 /// Extends the help of the open findings in a file.
-pub(super) fn offer_allows(file: &mut FileReport) {
+pub(super) fn offer_allows(file: &mut FileReport, now: Option<DateTime>) {
     for finding in file.findings_mut() {
         let Some(help) = finding.help.as_ref().filter(|_| may_be_planned(finding)) else {
             continue;
         };
         // The help of the rule stays last, because a preview appends its command.
-        let entry = describe_entry(finding.rule, &finding.subject.id);
+        let entry = describe_entry(finding.rule, &finding.subject.id, now);
         let help = format!("to accept this, add {entry}; {help}");
 
         if let Some(proposal) = &mut finding.proposal {

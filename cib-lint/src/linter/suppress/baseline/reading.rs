@@ -8,6 +8,7 @@ use super::{Baseline, BaselineError, InvalidBaseline, SavedCluster, saved};
 use crate::linter::known::{Form, KnownFindings};
 use crate::linter::pairing::OldSide;
 use crate::linter::review::Review;
+use crate::linter::shared_machines::{self, Linted};
 use crate::linter::{Linter, whole};
 use crate::report::not_checked::Cause;
 use crate::report::state::State;
@@ -44,7 +45,12 @@ impl Baseline {
 
         let sources = whole::joined(files, linter.config()).into_owned();
         let current = whole::joined(current, linter.config());
-        let review = Self::review_old(&sources, &Vec::from_iter(&*current), linter);
+        let mut review = Self::review_old(&sources, &Vec::from_iter(&*current), linter);
+        shared_machines::report([Linted {
+            review: &mut review,
+            sources: &sources,
+            linter,
+        }]);
         let mut entries = review.not_checked.iter();
         match entries.find(|entry| entry.cause == Cause::Input) {
             Some(entry) => Err(InvalidBaseline::OtherFile(plain(&entry.file).into_owned())),

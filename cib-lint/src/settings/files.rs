@@ -1,0 +1,108 @@
+//! Reads a settings file, and follows `extend` to the files that it inherits from.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use cib_model::SourceFile;
+use cib_model::input::SourceError;
+use toml::Value;
+
+use super::keys::Keys;
+use super::{SettingsError, toml_error};
+use crate::text::sanitize::plain;
+
+/// One settings file, whose values are not validated yet.
+pub(super) struct SettingsFile {
+    pub(super) path: PathBuf,
+    pub(super) source: SourceFile,
+    pub(super) keys: Keys,
+}
+
+impl SettingsFile {
+    pub(super) fn read(path: &Path) -> Result<Self, SettingsError> {
+        Self::parse(path, read_source(path)?)
+    }
+
+    fn parse(path: &Path, source: SourceFile) -> Result<Self, SettingsError> {
+        Ok(Self {
+            path: path.to_owned(),
+            keys: toml::from_str(source.text()).map_err(|error| toml_error(&source, &error))?,
+            source,
+        })
+    }
+
+    /// Returns the folder that the paths in this file are relative to.
+    pub(super) fn folder(&self) -> &Path {
+        self.path.parent().unwrap_or(Path::new(""))
+    }
+
+    /// Reads the files that this one extends, the nearest first.
+    pub(super) fn bases(&self) -> Result<Vec<Self>, SettingsError> {
+        let mut bases: Vec<Self> = Vec::new();
+        loop {
+            let file = bases.last().unwrap_or(self);
+            let Some(extend) = &file.keys.extend else {
+                return Ok(bases);
+            };
+            let path = match extend.get_ref() {
+                Value::Boolean(false) => return Ok(bases),
+                Value::String(path) => shortest_path(&file.folder().join(path)),
+                _ => {
+                    let message = "write the path of a settings file, such as `extend = \"../cib-lint.toml\"`, or `false`";
+                    return Err(file.invalid(extend, message));
+                }
+            };
+
+            if let Some(known) = bases
+                .iter()
+                .chain([self])
+                .find(|known| is_same_file(&known.path, &path))
+            {
+                let [own, known] = [file, known].map(|file| file.source.name());
+                let message = if own == known {
+                    format!("`{own}` cannot extend itself")
+                } else {
+                    format!("`{own}` cannot extend `{known}`, which already extends it")
+                };
+                return Err(file.invalid(extend, &message));
+            }
+
+            let source = read_source(&path).map_err(|error| file.invalid(extend, &error.0))?;
+            bases.push(Self::parse(&path, source)?);
+        }
+    }
+}
+
+pub(super) fn read_source(path: &Path) -> Result<SourceFile, SettingsError> {
+    let name = path.display().to_string();
+    let shown = || plain(&name).into_owned();
+    let bytes = fs::File::open(path).and_then(cib_model::input::read_limited);
+    let bytes =
+        bytes.map_err(|reason| SettingsError(format!("cannot read {}: {reason}", shown())))?;
+    match SourceFile::from_bytes(&*name, bytes) {
+        Err(SourceError::Empty) => Ok(SourceFile::new(name, "")),
+        source => source.map_err(|reason| SettingsError(format!("{} {reason}", shown()))),
+    }
+}
+
+/// Returns whether two paths lead to one existing file.
+pub(crate) fn is_same_file(one: &Path, other: &Path) -> bool {
+    match (one.canonicalize(), other.canonicalize()) {
+        (Ok(one), Ok(other)) => one == other,
+        _ => false,
+    }
+}
+
+/// Returns the path of a file without `..`, and relative to the working directory if it is in or below that.
+pub(crate) fn shortest_path(file: &Path) -> PathBuf {
+    let file_in_cwd = Path::new(".").join(file);
+    let folder = file_in_cwd
+        .parent()
+        .and_then(|folder| folder.canonicalize().ok());
+    let (Some(folder), Some(name)) = (folder, file.file_name()) else {
+        return file.to_owned();
+    };
+
+    let here = std::env::current_dir().unwrap_or_default();
+    folder.strip_prefix(here).unwrap_or(&folder).join(name)
+}
