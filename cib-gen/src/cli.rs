@@ -13,6 +13,7 @@ mod output;
 mod output_file;
 mod overwrite;
 mod replaced_cib;
+mod scope_export;
 mod source;
 mod summary;
 mod table;

@@ -318,6 +318,11 @@ pub fn newest_release() -> Version {
         .unwrap_or(Version::new(0, 0, 0))
 }
 
+/// Returns the Pacemaker releases that a `crm_feature_set` can stand for, oldest first.
+pub fn releases() -> impl Iterator<Item = Version> {
+    FEATURE_SETS.iter().map(|row| row.release)
+}
+
 /// Returns the newest Pacemaker release whose feature set is at most `value`. This estimates which release wrote a
 /// `crm_feature_set`.
 pub(crate) fn release_of_feature_set(value: Version) -> Option<Version> {

@@ -155,7 +155,7 @@ pub(super) struct GenerateArguments {
     /// Show the changes as a diff, and what they restart, instead of the configuration
     #[arg(long)]
     pub(super) diff: bool,
-    /// Write nothing, and exit with 1 if the existing configuration differs from the specification
+    /// Write nothing, and exit with 1 if the existing configuration differs from the specification. The base can also be the output of `cibadmin --query --scope configuration`
     #[arg(long, conflicts_with_all = ["new", "output", "format"])]
     pub(super) check: bool,
     /// Do not print the summary of the changes; warnings and errors are still printed

@@ -16,6 +16,7 @@ use crate::diagnostic::error::{Problem, force_advice};
 use crate::diagnostic::message::Kind;
 use crate::diagnostic::note::Note;
 use crate::diagnostic::text::escape_unprintable;
+use crate::generate::output::Generated;
 use crate::review::Reviewed;
 
 /// The maximum number of names listed in one line.
@@ -70,48 +71,41 @@ pub(super) fn print(
     }
 }
 
-/// Prints the result of `--check`, and returns whether the base differs from the specification.
+/// Returns whether the base differs from the specification.
+pub(super) fn differs(generated: &Generated) -> bool {
+    !generated.edits.is_empty() || remaining_differences(generated).next().is_some()
+}
+
+/// Returns the notes about differences that cib-gen leaves in place, unless it may prune or adopt.
+fn remaining_differences(generated: &Generated) -> impl Iterator<Item = &Note> {
+    generated.plan.notes.iter().filter(|note| {
+        matches!(
+            note,
+            Note::LeftBehind { .. } | Note::TargetStays { .. } | Note::MayFenceOldHost { .. }
+        )
+    })
+}
+
+/// Prints the result of `--check`.
 pub(super) fn print_check(
     reviewed: &Reviewed,
     base: Option<&SourceFile>,
     is_quiet: bool,
     secrets: &Secrets<'_>,
     messages: &mut Messages,
-) -> bool {
-    let generated = &reviewed.generated;
-    // cib-gen leaves these differences in place, unless it may prune or adopt.
-    let mut remains = generated
-        .plan
-        .notes
-        .iter()
-        .filter(|note| {
-            matches!(
-                note,
-                Note::LeftBehind { .. } | Note::TargetStays { .. } | Note::MayFenceOldHost { .. }
-            )
-        })
-        .peekable();
+) {
     let name = escape_unprintable(base.map_or("", SourceFile::name));
-    if generated.edits.is_empty() && remains.peek().is_none() {
-        if !is_quiet {
-            messages.remark(&format!("{name} matches the specification"));
-            for warning in reviewed.warnings() {
-                messages.message(warning, secrets);
-            }
+    if differs(&reviewed.generated) {
+        for note in remaining_differences(&reviewed.generated) {
+            messages.note(note, secrets);
         }
-        return false;
+        messages.warning(&format!("{name} differs from the specification"));
+    } else if !is_quiet {
+        messages.remark(&format!("{name} matches the specification"));
+        for warning in reviewed.warnings() {
+            messages.message(warning, secrets);
+        }
     }
-
-    for note in remains {
-        messages.note(note, secrets);
-    }
-    messages.warning(&format!("{name} differs from the specification"));
-    if !generated.edits.is_empty() {
-        messages.help(
-            "run cib-gen with `--diff` to see the changes, and without `--check` to make them",
-        );
-    }
-    true
 }
 
 /// Returns the changes and their result. It is empty if nothing changes, because a note already reports that.

@@ -27,6 +27,7 @@ mod probe_stand_ins;
 mod refusal_ids;
 mod replaced_files;
 mod review;
+mod scope_export;
 mod secrets;
 mod sources;
 mod summary;

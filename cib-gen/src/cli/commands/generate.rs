@@ -7,9 +7,11 @@ use cib_lint::system::diff;
 use cib_model::SourceFile;
 use clap::ColorChoice;
 
+use crate::base::context::ClusterContext;
 use crate::cli::arguments::GenerateArguments;
 use crate::cli::done::CommandOutput;
 use crate::cli::message::{Failure, Messages, input_secrets, use_color};
+use crate::cli::scope_export::{self, ScopeExport};
 use crate::cli::{output_file, replaced_cib, summary};
 use crate::diagnostic::note::Note;
 use crate::emit::Format;
@@ -25,12 +27,17 @@ pub(in crate::cli) fn run(
     arguments.check_force()?;
     arguments.check_output()?;
     let files = arguments.cluster.read(arguments.source.files())?;
-    let context = files.context(arguments.pacemaker);
-    if arguments.check && context.base.is_none() {
-        return Err(Failure::Usage(
-            "`--check` needs a configuration to compare with: add `--base FILE` or `--live`",
-        ));
-    }
+    let given = files.context(arguments.pacemaker);
+    // Only `--check` takes an export: a document that is written from it would lack the version and the status.
+    let export = if arguments.check {
+        read_checked_base(&given)?
+    } else {
+        None
+    };
+    let context = ClusterContext {
+        base: export.as_ref().map(|export| &export.cib).or(given.base),
+        ..given
+    };
     let path = arguments.cluster.base.as_ref();
     arguments.output.check_base(path, context.base)?;
     let (spec, file) = arguments.source.read(&context)?;
@@ -46,6 +53,12 @@ pub(in crate::cli) fn run(
     let mut reviewed =
         generate_for_running_votes(&spec, &context, files.running_votes.as_ref(), options)
             .map_err(located)?;
+    if let Some(export) = &export {
+        export.check_release(&spec, &context, &reviewed.generated)?;
+        // This note is about replacing the CIB with the base, which an export cannot do.
+        let notes = &mut reviewed.generated.plan.notes;
+        notes.retain(|note| *note != Note::StatusMissing);
+    }
     // In a terminal, the configuration would push the messages off the screen.
     let prints_text = arguments.diff || (arguments.output.output.is_none() && !arguments.check);
     if prints_text && io::stdout().is_terminal() {
@@ -75,7 +88,7 @@ pub(in crate::cli) fn run(
 
     let output = if arguments.diff {
         let color = use_color(color, io::stdout().is_terminal());
-        render_diff(context.base, generated, color).into_bytes()
+        render_diff(given.base, export.as_ref(), generated, color).into_bytes()
     } else if arguments.check {
         Vec::new()
     } else if let Some(path) = &arguments.output.output {
@@ -94,11 +107,16 @@ pub(in crate::cli) fn run(
         messages.remark(&note.to_string());
     }
     if arguments.check {
-        let differs =
-            summary::print_check(&reviewed, context.base, arguments.quiet, &secrets, messages);
+        summary::print_check(&reviewed, context.base, arguments.quiet, &secrets, messages);
+        if !generated.edits.is_empty() {
+            messages.help(match export {
+                Some(_) => "add `--diff` to see the changes; to make them, run cib-gen on a node with `--live` instead of `--check` and `--base`",
+                None => "run cib-gen with `--diff` to see the changes, and without `--check` to make them",
+            });
+        }
         return Ok(CommandOutput {
             bytes: output,
-            status: u8::from(differs),
+            status: u8::from(summary::differs(generated)),
         });
     }
 
@@ -114,10 +132,29 @@ pub(in crate::cli) fn run(
     Ok(output.into())
 }
 
+/// Fails unless `--check` has XML to compare with. Returns the base as an export, if it is one.
+fn read_checked_base<'s>(context: &ClusterContext<'s>) -> Result<Option<ScopeExport<'s>>, Failure> {
+    let Some(base) = context.base else {
+        return Err(Failure::Usage(
+            "`--check` needs a configuration to compare with: add `--base FILE` or `--live`",
+        ));
+    };
+    scope_export::refuse_other_syntax(context)?;
+    Ok(ScopeExport::of(base, context.pacemaker))
+}
+
 /// Returns a unified diff from the base to the result. Without a base, every line is new.
-fn render_diff(base: Option<&SourceFile>, generated: &Generated, color: bool) -> String {
+fn render_diff(
+    base: Option<&SourceFile>,
+    export: Option<&ScopeExport<'_>>,
+    generated: &Generated,
+    color: bool,
+) -> String {
     let nothing = SourceFile::new("/dev/null", "");
     let name = base.map_or("generated", SourceFile::name);
-    let after = SourceFile::new(name, generated.configuration.as_str());
+    let after = match export {
+        Some(export) => SourceFile::new(name, export.merged_text(generated)),
+        None => SourceFile::new(name, generated.configuration.as_str()),
+    };
     diff::unified(base.unwrap_or(&nothing), &after, color)
 }
