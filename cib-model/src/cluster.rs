@@ -75,6 +75,7 @@ pub(crate) use constraints::allowed_nodes::NodeSet;
 pub use constraints::allowed_nodes::UnplaceableResource;
 pub(crate) use constraints::colocations;
 pub use constraints::colocations::{Colocated, ColocatedPair};
+pub use constraints::list::{ClusterConstraint, ConstraintElement};
 use constraints::locations::Locations;
 pub use constraints::locations::PatternMatch;
 pub(crate) use constraints::ordering::is_ordered;
@@ -156,12 +157,13 @@ use crate::value::{DateTime, Scalar, Version};
 /// | Is fencing enabled? | [`fencing_enabled`](Self::fencing_enabled) |
 /// | What happens without quorum? | [`no_quorum_policy`](Self::no_quorum_policy) |
 /// | Which resources are there, and which has this id? | [`resources`](Self::resources), [`resource`](Self::resource) |
-/// | Which primitives are there, with their templates resolved? | [`primitives`](Self::primitives), [`resolved`](Self::resolved) |
+/// | Which primitives are there, with their templates resolved? | [`primitives`](Self::primitives), [`primitive`](Self::primitive), [`resolved`](Self::resolved) |
 /// | Which group, clone or bundle is a resource in? | [`container_of`](Self::container_of), [`outermost`](Self::outermost) |
-/// | Which value does an agent get for a parameter? | [`parameter`](Self::parameter) |
+/// | Which value does an agent get for a parameter? | [`ResolvedPrimitive::parameter`], [`FenceDevice::parameter`] |
 /// | Which meta-attribute applies, after inheritance and defaults? | [`meta`](Self::meta) for a primitive, [`meta_of`](Self::meta_of) for any resource |
 /// | Which operations does a primitive have, and is it monitored? | [`operations`](Self::operations), [`recurring_monitor`](Self::recurring_monitor) |
 /// | Is a resource disabled, or promotable? | [`is_stopped`](Self::is_stopped), [`is_promotable`](Self::is_promotable) |
+/// | Which constraints are there, and for which resources? | [`constraints`](Self::constraints), [`locations`](Self::locations), [`orders`](Self::orders), [`tickets`](Self::tickets), [`resources_of`](Self::resources_of) |
 /// | May a resource run on a node, and with which score? | [`placement`](Self::placement) |
 /// | What runs together, and what starts first? | [`colocations`](Self::colocations), [`orderings`](Self::orderings) |
 /// | Which fence devices are there, and which can fence a node? | [`fence_devices`](Self::fence_devices), [`devices_for`](Self::devices_for) |

@@ -44,6 +44,7 @@
 //! | [`Cluster`] | what Pacemaker makes of it |
 //! | [`cluster::ClusterNode`], [`cluster::ClusterResource`] | a node; a primitive, group, clone or bundle |
 //! | [`cluster::ResolvedPrimitive`], [`cluster::FenceDevice`] | a primitive with its template applied; one that fences |
+//! | [`cluster::ClusterConstraint`] | a location, colocation, order or ticket constraint |
 //! | [`cib::Setting`] | an effective value, and where it is written |
 //! | [`Version`] | a release of Pacemaker |
 //!

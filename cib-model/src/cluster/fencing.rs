@@ -105,6 +105,21 @@ impl<'c> FenceDevice<'c> {
         self.resource.agent().map_or("", Attr::as_str)
     }
 
+    /// Returns the effective value of a parameter, like [`ResolvedPrimitive::parameter`].
+    pub fn parameter(&self, name: &str) -> Option<Setting<'c>> {
+        self.resource.parameter(name)
+    }
+
+    /// Returns every parameter value that may take effect, including conditional ones.
+    pub fn parameters(&self) -> &[Setting<'c>] {
+        self.resource.parameters()
+    }
+
+    /// Returns the nodes that the device can fence: a list, any node, or unknown.
+    pub fn targets(&self) -> &Targets<'c> {
+        &self.targets
+    }
+
     /// Returns the span for findings about the whole device: its id, or else its tag.
     pub fn span(&self) -> Span {
         self.resource.span()
@@ -172,7 +187,12 @@ impl<'c> FenceDevice<'c> {
     }
 }
 
-impl Target<'_> {
+impl<'c> Target<'c> {
+    /// Returns the node's name as written.
+    pub fn name(&self) -> &'c str {
+        self.name
+    }
+
     /// Returns whether this target is `node`, ignoring case as the fencer does.
     pub fn is(&self, node: &str) -> bool {
         self.name.eq_ignore_ascii_case(node)

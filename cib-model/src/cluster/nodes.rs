@@ -39,6 +39,11 @@ pub enum NodeKind {
 }
 
 impl ClusterNode<'_> {
+    /// Returns the name that constraints and fence devices use.
+    pub fn name(&self) -> &str {
+        &self.name
+    }
+
     /// Returns whether the node has this name, ignoring case.
     pub fn is_named(&self, name: &str) -> bool {
         self.name.eq_ignore_ascii_case(name)

@@ -156,7 +156,7 @@ impl<'c> AgentCache<'c, '_> {
 /// Returns whether most parameters of a primitive are those of this agent. The type alone does not prove a copy: many
 /// unrelated agents are called `tomcat` or `mysql`.
 fn has_parameters_of(primitive: &ResolvedPrimitive<'_>, agent: &Agent) -> bool {
-    let all = primitive.all_parameters();
+    let all = primitive.parameters();
     if all.is_empty() {
         return agent.missing(std::iter::empty()).is_empty();
     }
@@ -337,12 +337,16 @@ impl<'c> ResolvedPrimitive<'c> {
             && self.agent().is_some()
     }
 
-    pub(crate) fn parameter(&self, name: &str) -> Option<Setting<'c>> {
+    /// Returns the effective value of a parameter, which may come from the template or a parent resource. `None` if the
+    /// input does not set it; the agent's default is not filled in.
+    ///
+    /// If rules choose between several values, this is the first, and its [`Setting::known_value`] is `None`.
+    pub fn parameter(&self, name: &str) -> Option<Setting<'c>> {
         self.parameters.get(name)
     }
 
     /// Returns every parameter value that may take effect, including conditional ones.
-    pub(crate) fn all_parameters(&self) -> &[Setting<'c>] {
+    pub fn parameters(&self) -> &[Setting<'c>] {
         self.parameters.all()
     }
 

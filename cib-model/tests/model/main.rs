@@ -7,6 +7,7 @@ mod fencing;
 mod lookalikes;
 mod pcs;
 mod published;
+mod queries;
 mod resources;
 mod round_trip;
 mod salvage;

@@ -196,7 +196,7 @@ fn searchable_parameters<'p, 'c>(
             .filter_map(Piece::parameter)
             .any(|it| it == name)
     };
-    of.all_parameters().iter().copied().filter(move |setting| {
+    of.parameters().iter().copied().filter(move |setting| {
         !setting.conditional
             && !setting.is_hidden()
             && !facts::is_secret(setting.name)

@@ -250,7 +250,7 @@ fn add_device<'v, 'c>(
         );
     }
 
-    for setting in device.resource.all_parameters() {
+    for setting in device.resource.parameters() {
         let value = setting.value.as_str();
         if endpoint_name != Some(setting.name) && may_name_needed_host(cluster, device, setting) {
             for address in addresses_in(value) {

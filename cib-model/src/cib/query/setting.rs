@@ -30,6 +30,11 @@ impl<'c> Setting<'c> {
         })
     }
 
+    /// Returns the value, or `None` if it depends on a rule, is a [hidden](Self::is_hidden) secret, or is a placeholder.
+    pub fn known_value(&self) -> Option<&'c str> {
+        (!self.conditional && !self.is_hidden()).then(|| self.value.as_str())
+    }
+
     /// Returns the span of the name, or of the tag if the nvpair has no name.
     pub fn name_span(&self) -> Span {
         let name = self.pair.name.as_ref();

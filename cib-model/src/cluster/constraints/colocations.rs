@@ -1,7 +1,7 @@
 //! Expands colocation constraints into pairs of a dependent and a primary resource, as Pacemaker does.
 
 use crate::cib::{Attr, Colocation, ResourceSet};
-use crate::cluster::{Cluster, ClusterResource, ConstraintTarget};
+use crate::cluster::{Cluster, ClusterResource, ConstraintElement, ConstraintTarget};
 use crate::value::{Boolean, IdRef, Role, Scalar as _, Score};
 
 /// The maximum number of pairs for one constraint. It bounds the memory for the product of two huge sets.
@@ -68,13 +68,34 @@ impl<'c> Cluster<'c> {
     pub fn colocations(&self) -> Vec<ColocatedPair<'_, 'c>> {
         let mut pairs = Vec::new();
         for colocation in self.cib.colocations() {
-            if colocation.resource_sets.is_empty() {
-                self.add_simple_colocation(colocation, &mut pairs);
-            } else {
-                self.add_set_colocation(colocation, &mut pairs);
-            }
+            self.add_colocation(colocation, &mut pairs);
         }
         pairs
+    }
+
+    /// Returns the pairs of one colocation, with sets, tags and templates resolved. `None` if its resources are
+    /// [unknown](Self::resources_of), or it has 10,000 pairs or more.
+    pub fn pairs_of(&self, colocation: &'c Colocation<'c>) -> Option<Vec<ColocatedPair<'_, 'c>>> {
+        self.referred_resources(ConstraintElement::Colocation(colocation))?;
+
+        let mut pairs = Vec::new();
+        self.add_colocation(colocation, &mut pairs);
+        for pair in &mut pairs {
+            pair.score = pair.score.filter(|score| !self.may_be_placeholder(*score));
+        }
+        (pairs.len() < MAX_PAIRS).then_some(pairs)
+    }
+
+    fn add_colocation<'v>(
+        &'v self,
+        colocation: &'c Colocation<'c>,
+        pairs: &mut Vec<ColocatedPair<'v, 'c>>,
+    ) {
+        if colocation.resource_sets.is_empty() {
+            self.add_simple_colocation(colocation, pairs);
+        } else {
+            self.add_set_colocation(colocation, pairs);
+        }
     }
 
     fn add_simple_colocation<'v>(

@@ -138,7 +138,6 @@ impl Cluster<'_> {
     }
 }
 
-#[cfg(feature = "simulation")]
 impl<'c> Cluster<'c> {
     /// Returns the top-level resources that an `rsc-pattern` matches, or `None` if the pattern cannot be evaluated
     /// here.

@@ -25,7 +25,7 @@ impl AgentIndex {
         let mut seen: HashMap<(AgentName<'_>, bool), HashSet<&str>> = HashMap::default();
         for (at, primitive) in primitives.iter().enumerate() {
             let agent = (primitive.name_parts(), primitive.agent().is_some());
-            let settings = primitive.all_parameters();
+            let settings = primitive.parameters();
             let names = seen.entry(agent).or_insert_with(|| {
                 first.agents.push(at);
                 HashSet::with_capacity(settings.len())
@@ -67,7 +67,7 @@ impl<'c> Cluster<'c> {
     ) -> bool {
         self.agent_index().parameters.iter().any(|(at, index)| {
             self.primitives.get(*at).is_some_and(|primitive| {
-                let setting = primitive.all_parameters().get(*index);
+                let setting = primitive.parameters().get(*index);
                 setting.is_some_and(|setting| predicate(primitive, setting.name))
             })
         })

@@ -45,7 +45,7 @@ impl<'c> Cluster<'c> {
     ) -> Vec<GivenParameter<'_, 'c>> {
         let mut wanted = crate::text::hash::HashSet::default();
         for primitive in self.primitives() {
-            let settings = primitive.all_parameters().iter();
+            let settings = primitive.parameters().iter();
             wanted.extend(
                 settings
                     .filter(|it| is_true(primitive, **it))
@@ -65,7 +65,7 @@ impl<'c> Cluster<'c> {
         let mut known = HashMap::default();
         let mut all: Vec<GivenParameter<'_, 'c>> = Vec::new();
         for primitive in self.primitives() {
-            for setting in primitive.all_parameters().iter().filter(|it| counts(it)) {
+            for setting in primitive.parameters().iter().filter(|it| counts(it)) {
                 let next = all.len();
                 match all.get_mut(*known.entry(setting_key(setting)).or_insert(next)) {
                     Some(given) => given.to.push(primitive),
@@ -81,7 +81,7 @@ impl<'c> Cluster<'c> {
 
     /// Returns every parameter value that may take effect for a primitive.
     pub fn parameters_given_to(&self, of: &ResolvedPrimitive<'c>) -> Vec<Setting<'c>> {
-        of.all_parameters().to_vec()
+        of.parameters().to_vec()
     }
 
     /// Returns every value in an operation's own instance attributes that may take effect.
@@ -100,7 +100,7 @@ impl<'c> Cluster<'c> {
         };
 
         let mut known: Vec<KnownParameter<'_, '_>> = Vec::new();
-        for setting in of.all_parameters() {
+        for setting in of.parameters() {
             let Some(written) = agent.parameter_for(setting.name) else {
                 continue;
             };
@@ -131,11 +131,17 @@ impl<'c> Cluster<'c> {
         if self.hides_parameters(of) {
             return Vec::new();
         }
-        let mut missing = agent.missing(of.all_parameters().iter().map(|setting| setting.name));
+        let mut missing = agent.missing(of.parameters().iter().map(|setting| setting.name));
         if super::sbd_devices::lacks_sbd_devices(self, of) == Some(true) {
             missing.push(vec!["devices"]);
         }
         missing
+    }
+
+    /// Returns whether the input has all parameters of a primitive, so that a missing one is not set. An excerpt may lack
+    /// its template or its parents.
+    pub fn knows_parameters(&self, of: &ResolvedPrimitive<'_>) -> bool {
+        self.knows_resources() && !self.hides_parameters(of)
     }
 
     /// Returns whether ACLs may hide parameters of a primitive, or it probably has some that pcs has not printed: the set

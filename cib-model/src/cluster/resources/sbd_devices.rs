@@ -15,7 +15,7 @@ pub fn lacks_sbd_devices(cluster: &Cluster<'_>, of: &ResolvedPrimitive<'_>) -> O
     if !of.is_agent("stonith", None, "fence_sbd")
         || of.has_own_metadata
         || of
-            .all_parameters()
+            .parameters()
             .iter()
             .any(|setting| setting.name == "devices")
         || cluster.hides_parameters(of)

@@ -261,6 +261,11 @@ impl<'c> Cluster<'c> {
         self.tree.all.get(*self.tree.by_id.get(id)?)
     }
 
+    /// Looks up a primitive by id. Returns `None` for a group, clone or bundle.
+    pub fn primitive(&self, id: &str) -> Option<&ResolvedPrimitive<'c>> {
+        self.resolved(self.resource(id)?)
+    }
+
     /// Returns all resources with this id, in document order.
     pub(in crate::cluster) fn resources_with_id(&self, id: &str) -> Vec<&ClusterResource<'c>> {
         let repeated = self

@@ -90,7 +90,7 @@ pub(super) fn device_arguments<'c>(
         return None;
     }
 
-    let settings = device.resource.all_parameters().iter();
+    let settings = device.resource.parameters().iter();
     let names: Vec<_> = settings.map(|setting| setting.name).collect();
     Some(agent_arguments(
         device.agent(),

@@ -75,7 +75,7 @@ impl<'c> Cluster<'c> {
     /// Returns the defects in the connection parameters of a device, each with its parameter. Where rules choose between
     /// sets of parameters, each value is checked alone.
     pub fn connection_defects(&self, device: &FenceDevice<'c>) -> Vec<(Setting<'c>, Defect)> {
-        let all = device.resource.all_parameters().iter();
+        let all = device.resource.parameters().iter();
         let names: Vec<_> = all.clone().map(|setting| setting.name).collect();
         let names = (!self.hides_parameters(&device.resource)).then_some(&names[..]);
 

@@ -87,7 +87,7 @@ impl<'c> PlugTable<'c> {
             return Self::of_cluster_glue(cluster, device);
         }
 
-        let mut settings = device.resource.all_parameters().iter();
+        let mut settings = device.resource.parameters().iter();
         let deciding = ["pcmk_host_argument", "pcmk_host_map"];
         let own = [
             plug_parameter(device.agent()),

@@ -22,7 +22,7 @@ impl<'c> Cluster<'c> {
     pub fn each_fence_parameter(&self) -> impl Iterator<Item = (&FenceDevice<'c>, Setting<'c>)> {
         let all = || {
             let of_devices = self.devices.iter().flat_map(|device| {
-                let settings = device.resource.all_parameters().iter();
+                let settings = device.resource.parameters().iter();
                 settings.map(move |it| (device, it))
             });
             of_devices.enumerate()
@@ -65,7 +65,7 @@ impl<'c> Cluster<'c> {
 
     /// Returns every parameter of a device that may take effect, including conditional ones.
     pub fn parameters_of(&self, device: &FenceDevice<'c>) -> Vec<Setting<'c>> {
-        device.resource.all_parameters().to_vec()
+        device.resource.parameters().to_vec()
     }
 
     /// Returns a boolean parameter of a `fence_*` agent if it is unconditionally true. Of its alternative `names`, the
