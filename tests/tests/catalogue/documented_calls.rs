@@ -322,3 +322,47 @@ fn the_model_is_read_and_edited() {
     assert!(LibvirtUri::parse("qemu+shh://kvm1/sytem").is_ok());
     assert!(LibvirtUri::parse("kvm1").is_err());
 }
+
+#[test]
+fn the_queries_have_their_documented_types() {
+    use cib_model::cluster::{ClusterConstraint, Targets};
+    use cib_model::value::Score;
+
+    let text = format!("{}location ban st -inf: a\n", fencing("a")[0].text());
+    let files = [SourceFile::new("cib.crm", text)];
+    let queried = Project::load(&files, &Config::standard(), |project| {
+        let cluster: &Cluster<'_> = project.cluster;
+        let node: &ClusterNode<'_> = cluster.node("a").unwrap();
+        let primitive: &ResolvedPrimitive<'_> = cluster.primitive("st").unwrap();
+        let container: Option<&ClusterResource<'_>> =
+            cluster.container_of(cluster.resource("st").unwrap());
+        assert!(container.is_none());
+        assert!(cluster.knows_options() && cluster.knows_parameters(primitive));
+        assert_eq!(cluster.fencing_enabled(), Some(true));
+
+        let settings: &[Setting<'_>] = primitive.parameters();
+        assert_eq!(settings[0].name, "hostlist");
+        let unset: [Option<Setting<'_>>; 2] = [
+            cluster.option("no-quorum-policy"),
+            cluster.node_attribute(node, "site"),
+        ];
+        assert!(unset.iter().all(Option::is_none));
+
+        let device: &FenceDevice<'_> = cluster.fence_device("st").unwrap();
+        assert_eq!(device.agent(), "external/libvirt");
+        assert_eq!(device.parameters().len(), 2);
+        assert_eq!(
+            device.parameter("hostlist").unwrap().known_value(),
+            Some("a")
+        );
+        assert!(matches!(device.targets(), Targets::Known(_)));
+        assert_eq!(device.can_fence("b"), Some(false));
+
+        let lists: [Option<Vec<ClusterConstraint<'_>>>; 3] =
+            [cluster.locations(), cluster.orders(), cluster.tickets()];
+        assert_eq!(lists.map(|list| list.unwrap().len()), [1, 0, 0]);
+        let score: Score = cluster.constraints().unwrap()[0].score().unwrap();
+        assert_eq!((score.is_ban(), score.number()), (true, -1_000_000));
+    });
+    queried.unwrap();
+}
