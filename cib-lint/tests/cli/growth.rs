@@ -76,17 +76,6 @@ fn superlinear_functions(name: &str, few: &Instructions, many: &Instructions) ->
         .collect()
 }
 
-/// Removes the functions whose name contains `part`, and fails if there are none.
-#[track_caller]
-fn exempt(superlinear: &mut Vec<String>, part: &str) {
-    let before = superlinear.len();
-    superlinear.retain(|line| !line.contains(part));
-    assert!(
-        superlinear.len() < before,
-        "`{part}` no longer needs its exemption"
-    );
-}
-
 #[test]
 #[ignore = "growth: needs valgrind"]
 fn rules_are_not_quadratic_in_input_size() {
@@ -244,9 +233,6 @@ fn output_formats_are_not_quadratic() {
             &many,
         ));
     }
-    // A preview runs the scheduler, which scores each resource on each node, within the budget of the report.
-    // Its callers, and the total, are still checked.
-    exempt(&mut wrong, "::drill::scheduler::");
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 

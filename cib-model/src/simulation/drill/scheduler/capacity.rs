@@ -103,7 +103,7 @@ impl Scheduler<'_, '_> {
     }
 
     /// Compares two nodes. The one with more free capacity in more attributes sorts first.
-    // Few clusters need this, and it would keep `compare_equal_nodes` from being inlined.
+    // Few clusters need this, so it stays out of the loops that inline `compare_equal_nodes`.
     #[inline(never)]
     fn compare_capacity(&self, one: NodeId, other: NodeId) -> Ordering {
         let pairs = self.free[one].iter().zip(&self.free[other]);

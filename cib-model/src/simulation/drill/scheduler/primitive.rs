@@ -69,7 +69,11 @@ impl Scheduler<'_, '_> {
 
     /// Compares two nodes with the same score. The better one has more free capacity (`balanced` only), then fewer
     /// assigned resources, then is the `current` node, and then the first by name.
-    #[inline]
+    #[expect(
+        clippy::inline_always,
+        reason = "the call cost as much as the comparison, for each resource on each node"
+    )]
+    #[inline(always)]
     pub(super) fn compare_equal_nodes(
         &self,
         one: NodeId,
