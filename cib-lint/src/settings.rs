@@ -84,6 +84,7 @@ impl Settings {
         let own = SettingsFile::read(path.as_ref())?;
         let bases = own.bases()?;
         let files: Vec<_> = bases.iter().rev().chain([&own]).collect();
+        let last = bases.last().unwrap_or(&own);
 
         let mut standard = Standard::read(&files)?;
         let mut included = std::mem::take(&mut standard.included);
@@ -109,8 +110,7 @@ impl Settings {
                 .chunk_by(PathBuf::eq)
                 .map(|same| same[0].clone())
                 .collect(),
-            file_without_extend: Some(files[0].path.clone())
-                .filter(|_| files[0].keys.extend.is_none()),
+            file_without_extend: last.keys.extend.is_none().then(|| last.path.clone()),
         };
 
         for (file, added_checks) in files.iter().zip(standard.checks_by_settings_file()) {

@@ -163,9 +163,9 @@ use crate::value::{DateTime, Scalar, Version};
 /// | Which meta-attribute applies, after inheritance and defaults? | [`meta`](Self::meta) for a primitive, [`meta_of`](Self::meta_of) for any resource |
 /// | Which operations does a primitive have, and is it monitored? | [`operations`](Self::operations), [`recurring_monitor`](Self::recurring_monitor) |
 /// | Is a resource disabled, or promotable? | [`is_stopped`](Self::is_stopped), [`is_promotable`](Self::is_promotable) |
-/// | Which constraints are there, and for which resources? | [`constraints`](Self::constraints), [`locations`](Self::locations), [`orders`](Self::orders), [`tickets`](Self::tickets), [`resources_of`](Self::resources_of) |
+/// | Which constraints are there, and for which resources? | [`constraints`](Self::constraints), [`locations`](Self::locations), [`colocations`](Self::colocations), [`orders`](Self::orders), [`tickets`](Self::tickets), [`resources_of`](Self::resources_of) |
 /// | May a resource run on a node, and with which score? | [`placement`](Self::placement) |
-/// | What runs together, and what starts first? | [`colocations`](Self::colocations), [`orderings`](Self::orderings) |
+/// | What runs together, and what starts first? | [`colocated_pairs`](Self::colocated_pairs), [`orderings`](Self::orderings) |
 /// | Which fence devices are there, and which can fence a node? | [`fence_devices`](Self::fence_devices), [`devices_for`](Self::devices_for) |
 /// | Which devices fence a node? | [`fencing_of`](Self::fencing_of). `cib_lint::fencing::FencingCheck` also finds their mistakes |
 /// | Which machine does a device switch for a node? | [`plug`](Self::plug) |

@@ -56,7 +56,7 @@ const QUERIES: [Query; 9] = [
         black_box(it.orderings().len());
     }),
     ("colocations", |it| {
-        black_box(it.colocations().len());
+        black_box(it.colocated_pairs().len());
     }),
     ("node_statuses", |it| {
         black_box(it.node_statuses().len());

@@ -74,7 +74,7 @@ pub(super) fn of(cluster: &Cluster<'_>, indexes: &Indexes) -> Vec<Link> {
     }
 
     for pair in cluster
-        .colocations()
+        .colocated_pairs()
         .iter()
         .filter(|pair| pair.score != Some(Score::ZERO))
     {

@@ -60,7 +60,7 @@ pub enum ColocationLink<'v, 'c> {
 /// Returns the mandatory colocations that cannot be satisfied. Of the location constraints, only definite bans
 /// count.
 pub fn colocation_conflicts<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<ColocationConflict<'v, 'c>> {
-    let pairs = cluster.colocations();
+    let pairs = cluster.colocated_pairs();
     let mut components = Components::new(cluster, &pairs);
     for group in cluster.resources().iter().filter(|it| it.is_group()) {
         components.add_group(group);

@@ -95,6 +95,7 @@ fn lists_all_kinds_of_constraint_in_document_order() {
         );
         assert!(matches!(all[1].element, ConstraintElement::Order(_)));
         assert_eq!(ids(cluster.locations()), ["l"]);
+        assert_eq!(ids(cluster.colocations()), ["c"]);
         assert_eq!(ids(cluster.orders()), ["o"]);
         assert_eq!(ids(cluster.tickets()), ["t"]);
     });
@@ -107,6 +108,7 @@ fn missing_constraints_are_unknown_not_empty() {
         with_xml(fragment, |cluster| {
             assert!(cluster.constraints().is_none() && cluster.locations().is_none());
             assert!(cluster.orders().is_none() && cluster.tickets().is_none());
+            assert!(cluster.colocations().is_none());
         });
     }
     with_xml("<constraints/>", |cluster| {

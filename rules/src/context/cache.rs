@@ -68,10 +68,10 @@ fn iter_shared<T: Copy>(list: &SharedList<T>) -> impl Iterator<Item = T> + use<T
 }
 
 impl<'c> Context<'c> {
-    /// Returns the cached result of [`Cluster::colocations`].
+    /// Returns the cached result of [`Cluster::colocated_pairs`].
     pub(crate) fn colocations(&self) -> impl Iterator<Item = ColocatedPair<'c, 'c>> + use<'c> {
         let known = &self.cache.colocations;
-        iter_shared(known.get_or_init(|| self.cluster.colocations().into()))
+        iter_shared(known.get_or_init(|| self.cluster.colocated_pairs().into()))
     }
 
     /// Returns the cached result of [`analysis::colocation_conflicts`].

@@ -358,9 +358,13 @@ fn the_queries_have_their_documented_types() {
         assert!(matches!(device.targets(), Targets::Known(_)));
         assert_eq!(device.can_fence("b"), Some(false));
 
-        let lists: [Option<Vec<ClusterConstraint<'_>>>; 3] =
-            [cluster.locations(), cluster.orders(), cluster.tickets()];
-        assert_eq!(lists.map(|list| list.unwrap().len()), [1, 0, 0]);
+        let lists: [Option<Vec<ClusterConstraint<'_>>>; 4] = [
+            cluster.locations(),
+            cluster.colocations(),
+            cluster.orders(),
+            cluster.tickets(),
+        ];
+        assert_eq!(lists.map(|list| list.unwrap().len()), [1, 0, 0, 0]);
         let score: Score = cluster.constraints().unwrap()[0].score().unwrap();
         assert_eq!((score.is_ban(), score.number()), (true, -1_000_000));
     });

@@ -2,6 +2,7 @@
 
 use std::net::IpAddr;
 
+use cib_model::corosync::Member;
 use cib_model::input::Companions;
 use cib_model::internal::{Machine, is_same_host, is_unknown, node_machines};
 use cib_model::secrets::Secrets;
@@ -61,7 +62,7 @@ impl ClusterMachines {
             let member = members
                 .iter()
                 .find(|member| is_same_host(member.label(), name));
-            let links = member.map_or_default(|member| member.links());
+            let links = member.map_or_default(Member::links);
             let addresses = links.iter().map(|link| link.address.value);
             nodes.push(Node {
                 name: name.to_owned(),

@@ -34,7 +34,7 @@ fn text<'v>(id: Option<&'v Attr<'v, Id>>) -> &'v str {
 impl<'v> Dependencies<'v> {
     pub(super) fn new(snapshot: &Snapshot<'v>) -> Self {
         let mut all: HashMap<usize, Vec<Dependency<'v>>> = HashMap::default();
-        let colocations = snapshot.cluster.colocations().into_iter();
+        let colocations = snapshot.cluster.colocated_pairs().into_iter();
         for pair in colocations.filter(|it| it.score == Some(Score::INFINITY)) {
             let own = all.entry(pair.dependent.resource.number()).or_default();
             own.push(Dependency {

@@ -9,7 +9,7 @@ fn gaps(sandbox: &Sandbox, arguments: &[&str]) -> (i32, String, Vec<String>) {
     let (status, report) = sandbox.report(&[&["--fail-on=error"], arguments].concat());
     let entries = report["not_checked"].as_array().unwrap().iter();
     let helps = entries
-        .filter(|entry| entry["file"].as_str().unwrap().ends_with(".toml"))
+        .filter(|entry| entry["file"].as_str().unwrap().ends_with("cib-lint.toml"))
         .map(|entry| entry["help"].as_str().unwrap().to_owned());
     let outcome = report["outcome"].as_str().unwrap().to_owned();
     (status, outcome, helps.collect())

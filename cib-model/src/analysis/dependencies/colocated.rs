@@ -28,7 +28,7 @@ impl<'v, 'c> ColocationGraph<'v, 'c> {
     /// knows of the dependency.
     pub(super) fn new(cluster: &'v Cluster<'c>) -> Self {
         let pairs: Vec<_> = cluster
-            .colocations()
+            .colocated_pairs()
             .into_iter()
             .filter(|it| it.score > Some(Score::ZERO))
             .collect();

@@ -104,7 +104,7 @@ fn node_limits<'v, 'c>(cluster: &'v Cluster<'c>) -> HashMap<usize, Limit<'v, 'c>
     }
 
     let mut dependents: HashMap<usize, Vec<usize>> = HashMap::default();
-    for pair in cluster.colocations() {
+    for pair in cluster.colocated_pairs() {
         // A colocation for one role leaves the other instances free.
         if pair.is_together() && pair.dependent.role.is_none_or(|it| it == Role::Started) {
             let [primary, dependent] =

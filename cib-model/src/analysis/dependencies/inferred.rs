@@ -134,7 +134,7 @@ pub(super) fn requirements_from_constraints<'s, 'v, 'c>(
     }
 
     let pairs = cluster
-        .colocations()
+        .colocated_pairs()
         .into_iter()
         .filter(|it| it.is_together() && it.primary.role != Some(Role::Unpromoted));
     let mut links: Vec<_> = pairs

@@ -129,7 +129,7 @@ pub(super) fn loosely_colocated_addresses<'v, 'c>(
 ) -> Vec<(&'v ClusterResource<'c>, &'v ClusterResource<'c>)> {
     let colocations = LazyCell::new(|| ColocationGraph::new(cluster));
     let mut pairs = Vec::new();
-    for pair in cluster.colocations() {
+    for pair in cluster.colocated_pairs() {
         let address = pair.dependent.resource;
         let clone = pair.primary.resource;
         let mut members = cluster.primitives_within(address).into_iter();

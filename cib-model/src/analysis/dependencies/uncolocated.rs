@@ -54,7 +54,7 @@ pub fn uncolocated<'v, 'c>(
     }
 
     let (pairs, negative): (Vec<_>, Vec<_>) = cluster
-        .colocations()
+        .colocated_pairs()
         .into_iter()
         .partition(|it| it.score > Some(Score::ZERO));
     let partition = Partition::new(cluster, &pairs);

@@ -45,7 +45,7 @@ pub fn unordered<'v, 'c>(
         return (Vec::new(), false);
     }
 
-    let mut pairs = cluster.colocations();
+    let mut pairs = cluster.colocated_pairs();
     pairs.retain(ColocatedPair::is_together);
     let partition = Partition::new(cluster, &pairs);
     let orders = LazyCell::new(|| OrderGraph::new(cluster));

@@ -126,7 +126,7 @@ impl<'c> Cluster<'c> {
     /// pulled by the preferences of its dependents (tested with `crm_simulate`).
     fn pulled_by_colocations(&self) -> HashSet<usize> {
         let mut pulled = HashSet::default();
-        for pair in self.colocations() {
+        for pair in self.colocated_pairs() {
             if pair.score.is_some_and(|score| score <= Score::ZERO) {
                 continue;
             }

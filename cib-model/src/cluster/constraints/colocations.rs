@@ -65,7 +65,7 @@ impl<'c> Cluster<'c> {
     /// skipped.
     ///
     /// Sets are expanded as in `lib/pacemaker/pcmk_sched_colocation.c` (tested with `crm_simulate`).
-    pub fn colocations(&self) -> Vec<ColocatedPair<'_, 'c>> {
+    pub fn colocated_pairs(&self) -> Vec<ColocatedPair<'_, 'c>> {
         let mut pairs = Vec::new();
         for colocation in self.cib.colocations() {
             self.add_colocation(colocation, &mut pairs);
@@ -293,7 +293,7 @@ fn parse_role(role: Option<&Attr<'_, Role>>) -> Option<Role> {
     role.filter(|role| *role != Role::Started)
 }
 
-/// Returns whether the sets of a constraint have more pairs than [`Cluster::colocations`] has listed.
+/// Returns whether the sets of a constraint have more pairs than [`Cluster::colocated_pairs`] has listed.
 pub fn are_truncated(pairs: &[ColocatedPair<'_, '_>]) -> bool {
     let mut constraints = pairs.chunk_by(|one, next| std::ptr::eq(one.colocation, next.colocation));
     constraints.any(|own| own.len() >= MAX_PAIRS && !own[0].colocation.resource_sets.is_empty())

@@ -135,6 +135,11 @@ impl<'c> Cluster<'c> {
         self.list_constraints(self.cib.locations().map(ConstraintElement::Location))
     }
 
+    /// Returns the colocation constraints, or `None` if the input may lack some.
+    pub fn colocations(&self) -> Option<Vec<ClusterConstraint<'c>>> {
+        self.list_constraints(self.cib.colocations().map(ConstraintElement::Colocation))
+    }
+
     /// Returns the order constraints, or `None` if the input may lack some.
     pub fn orders(&self) -> Option<Vec<ClusterConstraint<'c>>> {
         self.list_constraints(self.cib.orders().map(ConstraintElement::Order))

@@ -128,7 +128,7 @@ impl NodeMachine<'_> {
 
 /// Returns whether an address leads to another machine on each host or link.
 fn repeats_at_every_site(address: &str) -> bool {
-    /// The host, as seen from the default networks of LXC, Docker, QEMU, VirtualBox and vagrant-libvirt.
+    /// The host, as seen from the default networks of LXC, Docker, QEMU, `VirtualBox` and Vagrant.
     const GATEWAYS: [&str; 6] = [
         "10.0.3.1",
         "172.17.0.1",

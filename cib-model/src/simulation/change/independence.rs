@@ -123,7 +123,7 @@ fn restrictions(cluster: &Cluster<'_>) -> DiGraph<(), (), usize> {
     }
 
     let is_mandatory = |score: Score| score == Score::INFINITY || score.is_ban();
-    for pair in cluster.colocations() {
+    for pair in cluster.colocated_pairs() {
         if pair.score.is_none_or(is_mandatory) {
             let (dependent, primary) = (pair.dependent.resource.at, pair.primary.resource.at);
             edges.push((primary, dependent));

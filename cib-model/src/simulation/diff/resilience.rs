@@ -510,7 +510,7 @@ impl<'v> Expected<'v> {
 
         let first = |resource| Some(before.new_id(cluster.first_primitive(resource)?.id()));
         let mut pairs = Vec::new();
-        for pair in cluster.colocations() {
+        for pair in cluster.colocated_pairs() {
             if pair.score == Some(Score::INFINITY)
                 && pair.is_about_nodes()
                 && !pair.dependent.resource.is_clone()

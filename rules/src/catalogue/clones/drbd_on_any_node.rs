@@ -136,7 +136,7 @@ fn indirectly_placed_resources(cluster: &Cluster<'_>) -> HashSet<usize> {
         .filter_map(|named| cluster.resource(named.name.as_str()));
     let members = located.filter(|it| cluster.is_instance(it));
     let dependents = cluster
-        .colocations()
+        .colocated_pairs()
         .into_iter()
         .map(|pair| pair.dependent.resource);
     let placed = members.chain(dependents);

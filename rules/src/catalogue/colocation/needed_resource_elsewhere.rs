@@ -137,7 +137,7 @@ fn only_preferred(cx: &Context<'_>) -> Vec<Finding> {
 
     let mut preferred = HashSet::default();
     let mut tied = HashSet::default();
-    for pair in cluster.colocations() {
+    for pair in cluster.colocated_pairs() {
         let ends = [pair.dependent.resource, pair.primary.resource]
             .map(|end| cluster.outermost(end).number());
         match pair.score {

@@ -111,7 +111,7 @@ fn is_used_for_election(cluster: &Cluster<'_>, primitive: &ResolvedPrimitive<'_>
             && cluster.outermost(pair.primary.resource).is(&outermost)
     };
     cluster.is_promotable(resource) == Some(true)
-        && (!cluster.knows_constraints() || cluster.colocations().iter().any(leads))
+        && (!cluster.knows_constraints() || cluster.colocated_pairs().iter().any(leads))
 }
 
 /// Returns whether the resource runs a real service. Fence devices do not count, as test clusters have them too.

@@ -127,7 +127,7 @@ fn is_arbiter(cluster: &Cluster<'_>, node: &ClusterNode<'_>) -> bool {
 /// Returns these top-level resources, and all that must run on the same node as one of them.
 fn with_dependents<'c>(cluster: &Cluster<'c>, mut pending: Vec<&'c str>) -> HashSet<&'c str> {
     let mut dependents: HashMap<_, Vec<_>> = HashMap::default();
-    for pair in cluster.colocations() {
+    for pair in cluster.colocated_pairs() {
         if pair.is_together() && pair.dependent.role != Some(Role::Promoted) {
             let [primary, dependent] =
                 [pair.primary, pair.dependent].map(|side| cluster.outermost(side.resource).id());

@@ -70,7 +70,7 @@ impl<'c> Relations<'c> {
             }
         }
 
-        for pair in cluster.colocations() {
+        for pair in cluster.colocated_pairs() {
             let id = pair.colocation.id();
             let verb = if pair.score < Some(Score::ZERO) {
                 "avoids"

@@ -222,7 +222,7 @@ fn add_colocations<'v, 'c>(
     evaluator: &RuleEvaluator<'v, 'c>,
 ) -> Result<(), NotKnown<'v>> {
     let mut names: Vec<&str> = Vec::new();
-    let pairs = cluster.colocations();
+    let pairs = cluster.colocated_pairs();
     if are_truncated(&pairs) {
         return Err(NotKnown::new(
             "the sets of a colocation have too many pairs of resources",
