@@ -47,7 +47,9 @@ impl Shell {
     }
 
     pub(crate) fn write(&self, name: &str, text: &str) {
-        fs::write(self.folder.join(name), text).unwrap();
+        let path = self.folder.join(name);
+        fs::create_dir_all(path.parent().unwrap()).unwrap();
+        fs::write(path, text).unwrap();
     }
 
     /// Runs a command line, and returns its stdout and stderr, interleaved. Exit status 1 means findings, so only a
