@@ -47,6 +47,8 @@ mod regressions;
 mod rows;
 mod script;
 pub(crate) mod services;
+#[cfg(feature = "cli")]
+pub(crate) mod shared_machines;
 pub(crate) mod side;
 mod swap;
 pub(crate) mod taken_machines;

@@ -55,8 +55,8 @@ pub struct Settings {
     pub(crate) known_cases: Vec<KnownCase>,
     /// The files that `extend` and `checks` name.
     pub(crate) included: Vec<PathBuf>,
-    /// The files that define checks.
-    pub(crate) check_files: Vec<PathBuf>,
+    /// A hash of each check, which is equal for its copies in other files.
+    pub(crate) check_hashes: Vec<u64>,
     /// The file at which `extend` ends, unless that says `extend = false`.
     pub(crate) file_without_extend: Option<PathBuf>,
 }
@@ -105,11 +105,7 @@ impl Settings {
             baseline: None,
             known_cases: Vec::new(),
             included,
-            check_files: standard
-                .files
-                .chunk_by(PathBuf::eq)
-                .map(|same| same[0].clone())
-                .collect(),
+            check_hashes: std::mem::take(&mut standard.hashes),
             file_without_extend: last.keys.extend.is_none().then(|| last.path.clone()),
         };
 
@@ -219,6 +215,15 @@ fn toml_error(source: &SourceFile, error: &toml::de::Error) -> SettingsError {
         && DeTable::parse(source.text()).is_err()
     {
         return invalid_setting(source, &range, &message);
+    }
+
+    // Below a header such as `[[allow]]`, the key belongs to that table.
+    if source.text().get(range.clone()) == Some("extend") {
+        return invalid_setting(
+            source,
+            &range,
+            "write `extend` once, at the top of the file",
+        );
     }
 
     let message = error

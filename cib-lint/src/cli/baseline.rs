@@ -256,7 +256,7 @@ impl Reader<'_> {
             .collect();
         if files.revision.is_checked_out(&tracked)? {
             output::print_message(&format_args!(
-                "the baseline {} is the checked-out commit, and no file differs, so no finding can be new; \
+                "the baseline {} is the checked-out commit, and no file differs, so there is no change to review; \
                  to review a committed change, name the branch that it is for",
                 self.name
             ));

@@ -47,8 +47,8 @@ pub enum DiffResult {
 impl DiffReport {
     /// Returns the answer of `cib-lint diff`, from which its exit status follows.
     pub fn outcome(&self, gate: &DiffGate) -> Outcome {
-        let has_open_commands = self.open_commands().next().is_some();
-        if has_open_commands && gate.strict {
+        let lacks_input = self.open_commands().next().is_some() || self.hidden_settings().is_some();
+        if lacks_input && gate.strict {
             return Outcome::Incomplete;
         }
 
@@ -56,7 +56,7 @@ impl DiffReport {
             self.is_partly_checked() || !self.is_predicted() || !self.unknown_fencing.is_empty();
         let outcome = if gate.fail_on.iter().any(|result| self.may_have(*result)) {
             Outcome::Failed
-        } else if has_open_commands || has_unknown_effect {
+        } else if lacks_input || has_unknown_effect {
             Outcome::Unknown
         } else {
             Outcome::Passed

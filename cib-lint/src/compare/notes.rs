@@ -192,6 +192,18 @@ impl DiffReport {
             .push(entry.about(Topic::Omitted(Omission::Prediction)));
     }
 
+    /// Records that the settings hide the checks of another file, so that new findings can be missing.
+    #[cfg(feature = "cli")]
+    pub(crate) fn add_hidden_settings(&mut self, entry: Option<&NotChecked>) {
+        self.notes.extend(entry.map(NotChecked::to_string));
+        self.not_checked.extend(entry.cloned());
+    }
+
+    pub(crate) fn hidden_settings(&self) -> Option<&NotChecked> {
+        let mut entries = self.not_checked.iter();
+        entries.find(|entry| matches!(entry.omission(), Some(Omission::HiddenSettings { .. })))
+    }
+
     /// Returns the entries of `not_checked` about the comparison itself, and not about its input.
     pub(crate) fn gaps(&self) -> impl Iterator<Item = &NotChecked> {
         let entries = self.not_checked.iter();

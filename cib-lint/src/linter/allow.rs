@@ -77,7 +77,7 @@ pub(crate) fn describe_entry(rule: &Rule, subject: &str, now: Option<DateTime>) 
     // Without a clock, an entry with `expires` would accept nothing.
     let expires = now.map_or_default(|now| format!(", `expires = {}`", Expiry::a_week_after(now)));
     format!(
-        "an `[[allow]]` entry to cib-lint.toml with `rule = {:?}`, `subject = {subject:?}`{expires} and your `reason`",
+        "an `[[allow]]` entry to the cluster's cib-lint.toml with `rule = {:?}`, `subject = {subject:?}`{expires} and your `reason`",
         rule.id
     )
 }

@@ -51,8 +51,8 @@ impl Linter {
         info.inspect(file, cluster, &related.companions, self);
         if options.answers_core_checks {
             info.areas = core_checks::areas(cluster, &related.companions, self);
-            info.machines = ClusterMachines::new(cluster, &related.companions);
         }
+        info.machines = ClusterMachines::new(cluster, &related.companions);
 
         // Run the selected rules.
         let validation = self.config.validate(parsed);

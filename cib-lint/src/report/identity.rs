@@ -95,13 +95,12 @@ impl Identity {
     /// Returns whether both clusters have a name, and these differ. A copied CIB can still have the name of its original,
     /// so `corosync.conf` counts too.
     pub(crate) fn has_other_name(&self, other: &Self) -> bool {
-        let in_corosync = [self, other].map(|identity| identity.corosync_name.as_deref());
-        [in_corosync, [self.name(), other.name()]]
-            .into_iter()
-            .any(|names| match names {
-                [Some(one), Some(other)] => one != other && !is_unknown(one) && !is_unknown(other),
-                _ => false,
-            })
+        let in_cib = [self, other].map(|it| it.name.as_deref());
+        let running = [self, other].map(|it| it.corosync_name.as_deref().or(it.name.as_deref()));
+        [in_cib, running].into_iter().any(|names| match names {
+            [Some(one), Some(other)] => one != other && !is_unknown(one) && !is_unknown(other),
+            _ => false,
+        })
     }
 
     /// Returns whether the clusters have the same name, or a node in common.

@@ -14,8 +14,8 @@ use cib_model::text::{prose_list, quote_value};
 use cib_rules::{Area, Category, ProfileOverride, Rule, Severity};
 use entry::{Entry, Mistake, unknown_name};
 use requirements::SECTIONS;
-use toml::Spanned;
 use toml::de::{DeTable, DeValue};
+use toml::{Spanned, Table, Value};
 
 use super::files::{SettingsFile, is_same_file, read_source};
 use super::{SettingsError, invalid_setting, severity, toml_error};
@@ -24,6 +24,7 @@ use crate::linter::checks::setting::Section;
 use crate::linter::checks::{Check, Requirement};
 use crate::linter::selector::{OWN, is_own_id};
 use crate::text::sanitize::{TOOL, plain};
+use crate::text::stable_hash;
 
 /// The keys of a check, apart from the settings.
 const KEYS: [&str; 12] = [
@@ -46,7 +47,9 @@ const KEYS: [&str; 12] = [
 pub(super) struct Standard {
     pub(super) checks: Vec<Check>,
     /// The file that defines each check.
-    pub(super) files: Vec<PathBuf>,
+    files: Vec<PathBuf>,
+    /// A hash of the table of each check, which is equal for its copies.
+    pub(super) hashes: Vec<u64>,
     pub(super) overrides: Vec<ProfileOverride>,
     /// The files that `checks` names.
     pub(super) included: Vec<PathBuf>,
@@ -113,7 +116,22 @@ impl Standard {
             }
             Ok(())
         };
-        add().map_err(|mistake: Mistake| invalid_setting(source, &mistake.span, &mistake.message))
+        add()
+            .map_err(|mistake: Mistake| invalid_setting(source, &mistake.span, &mistake.message))?;
+
+        // This form of the tables has neither their layout nor their comments.
+        let tables: Table =
+            toml::from_str(source.text()).map_err(|error| toml_error(source, &error))?;
+        for table in tables
+            .get("check")
+            .and_then(Value::as_array)
+            .into_iter()
+            .flatten()
+        {
+            self.hashes
+                .push(stable_hash::hash(table.to_string().lines()));
+        }
+        Ok(())
     }
 
     fn check(&self, table: Entry<'_>, source: &SourceFile) -> Result<Check, Mistake> {
@@ -128,7 +146,9 @@ impl Standard {
         }
         if let Some(known) = self.checks.iter().position(|it| it.rule.id == id) {
             let file = self.files[known].display();
-            return Err(name.mistake(format!("there is already a check `{id}` in `{file}`")));
+            return Err(name.mistake(format!(
+                "there is already a check `{id}` in `{file}`; delete this one, or give it another id"
+            )));
         }
 
         let mut selection = selection(table)?;

@@ -210,3 +210,37 @@ fn init_accepts_the_findings_of_each_cluster() {
         assert_eq!(written.matches(RULE).count(), 2, "{written}");
     }
 }
+
+#[test]
+fn half_edited_copy_is_another_cluster() {
+    let sandbox = fleet(&cib("red"), &cib("red"));
+    std::fs::remove_file(sandbox.path("fleet/red/corosync.conf")).unwrap();
+    assert_eq!(count(&sandbox), 4);
+}
+
+#[test]
+fn diff_fails_only_for_a_newly_shared_machine() {
+    let restarted = copied().replace("base=10s", "base=12s");
+    for (old, new, status) in [
+        (None, copied(), 1),
+        (Some(cib("blue")), copied(), 1),
+        (None, cib("blue"), 0),
+        (Some(copied()), restarted, 0),
+    ] {
+        let sandbox = fleet(&cib("red"), &new);
+        sandbox.add_cluster("old/red", &cib("red"));
+        if let Some(old) = &old {
+            sandbox.add_cluster("old/blue", old);
+        }
+        let diff = || sandbox.run(&["diff", "--fail-on=regression", "old", "fleet"]);
+        let result = diff();
+        assert_eq!(
+            (result.code, result.stdout.contains(RULE)),
+            (status, status == 1),
+            "{result:?}"
+        );
+
+        sandbox.write("fleet/blue/cib-lint.toml", format!("ignore = ['{RULE}']"));
+        assert_eq!(diff().code, 0);
+    }
+}

@@ -110,6 +110,7 @@ pub(in crate::cli) fn run(
         summary::print_check(&reviewed, context.base, arguments.quiet, &secrets, messages);
         if !generated.edits.is_empty() {
             messages.help(match export {
+                Some(_) if arguments.diff => "to make the changes, run cib-gen on a node with `--live` instead of `--check`, `--diff` and `--base`",
                 Some(_) => "add `--diff` to see the changes; to make them, run cib-gen on a node with `--live` instead of `--check` and `--base`",
                 None => "run cib-gen with `--diff` to see the changes, and without `--check` to make them",
             });

@@ -54,7 +54,8 @@ pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
         [old, new].map(|files| files.into_iter().map(|it| it.source).collect::<Vec<_>>());
     let scope = SettingsScope::for_report(&args.settings, path.as_deref(), old.iter().chain(&new))?;
     let is_strict = args.strict || scope.args.strict;
-    let mut config = scope.with_rules()?.linter.config().clone();
+    let scope = scope.with_rules()?;
+    let mut config = scope.linter.config().clone();
     config.local_node = args.live.then(input::this_node::name).flatten();
     let linter = Linter::new(config);
     let format = plan_format(args.format);
@@ -88,6 +89,7 @@ pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
     })
     .map_err(|error| describe_error(&error, args, &sides))?;
     report.not_checked.splice(..0, not_checked);
+    report.add_hidden_settings(scope.hidden.as_ref());
 
     report::write(
         (&args.report, args.format),
@@ -158,8 +160,12 @@ fn exit_status(report: &DiffReport, args: &DiffArgs, mut gate: DiffGate) -> u8 {
     report.outcome(&gate).exit_status()
 }
 
-/// Describes the commands of a script that are neither followed nor accepted.
+/// Describes the hidden settings, or else the commands of a script that are neither followed nor accepted.
 fn describe_strict_failure(report: &DiffReport) -> Option<String> {
+    if let Some(entry) = report.hidden_settings() {
+        return Some(format!("--strict fails; {entry}"));
+    }
+
     let mut entries = report.open_commands();
     let first = entries.next()?;
     let commands = count(1 + entries.count(), "command");

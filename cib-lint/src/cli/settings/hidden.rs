@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use super::{NAME, relative_path};
 use crate::report::not_checked::{Cause, NotChecked, Omission, Topic};
 use crate::settings::Settings;
-use crate::settings::files::{is_same_file, shortest_path};
+use crate::settings::files::shortest_path;
 use crate::text::sanitize::plain;
 
 /// Returns the entry for the nearest file that these settings hide. `is_strict` tells whether it fails the run.
@@ -60,9 +60,9 @@ fn file_above(file: &Path) -> Option<PathBuf> {
 
 /// Names what the outer settings demand, and the inner ones do not.
 fn lost_settings(inner: &Settings, outer: &Settings) -> Option<&'static str> {
-    // Both can name the same file in `checks`.
-    let is_read = |file: &PathBuf| inner.check_files.iter().any(|own| is_same_file(own, file));
-    let loses_checks = !outer.check_files.iter().all(is_read);
+    // Both can name the same file in `checks`, or have copies of the same checks.
+    let mut checks = outer.check_hashes.iter();
+    let loses_checks = checks.any(|check| !inner.check_hashes.contains(check));
     let loses_strict = outer.strict && !inner.strict;
     match (loses_checks, loses_strict) {
         (true, true) => Some("the custom checks and `strict`"),

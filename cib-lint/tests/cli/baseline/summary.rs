@@ -342,12 +342,17 @@ fn new_script_is_no_new_cluster() {
     let text = headline(&sandbox);
     assert!(text.ends_with("whose effects are not predicted"), "{text}");
 
-    sandbox.write(
-        "new/web/cib.crm",
-        CLUSTER
-            .replace("demo", "web")
-            .replace("systemd:job", "systemd:job op monitor interval=60s"),
+    let copy = CLUSTER
+        .replace("demo", "web")
+        .replace("systemd:job", "systemd:job op monitor interval=60s");
+    sandbox.write("new/web/cib.crm", &copy);
+    let text = headline(&sandbox);
+    assert!(
+        text.contains("are both fenced through BMC `192.0.2.1`"),
+        "{text}"
     );
+
+    sandbox.write("new/web/cib.crm", copy.replace("192.0.2.", "203.0.113."));
     assert!(headline(&sandbox).contains("adds the cluster `web`"));
 }
 

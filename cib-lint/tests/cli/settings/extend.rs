@@ -149,6 +149,11 @@ fn errors_name_both_files() {
             "write the path of a settings file",
         ),
         (
+            "",
+            format!("{ALLOW}{EXTEND}"),
+            "5:1: write `extend` once, at the top",
+        ),
+        (
             "fail-on = 'eror'",
             format!("{EXTEND}fail-on = 'error'"),
             " cib-lint.toml:1:11: `eror`",

@@ -84,6 +84,7 @@ fn file_that_loses_nothing_is_no_gap() {
     for (top, own) in [
         ("ignore = ['style']", ""),
         ("strict = true", "strict = true"),
+        (CHECK, &format!("# a copy\n{}", CHECK.replace('\'', "\""))),
         ("checks = ['company.toml']", "checks = ['../company.toml']"),
     ] {
         let sandbox = repository(top, own);
@@ -112,4 +113,32 @@ fn strict_of_another_cluster_does_not_apply() {
     sandbox.add_cluster("shop", &cib("shop"));
     let (status, outcome, _) = gaps(&sandbox, &["."]);
     assert_eq!((status, &*outcome), (0, "unknown"));
+}
+
+#[test]
+fn weaker_copy_of_a_check_is_a_gap() {
+    let sandbox = repository(CHECK, &CHECK.replace("'30s'", "'60s'"));
+    assert_eq!(gaps(&sandbox, &["lab"]).1, "unknown");
+}
+
+#[test]
+fn diff_has_the_gap_too() {
+    for (own, outcome, strict_status) in [("", "unknown", 2), (EXTEND, "passed", 0)] {
+        let sandbox = repository(CHECK, own);
+        sandbox.add_cluster("old/lab", &sandbox.read("lab/cib.crm"));
+        let diff = |flag| sandbox.run(&["diff", flag, "old/lab", "lab"]);
+        let report: serde_json::Value =
+            serde_json::from_str(&diff("--format=json").stdout).unwrap();
+        assert_eq!(report["outcome"], outcome);
+        assert_eq!(diff("--strict").code, strict_status);
+
+        sandbox.write(
+            "lab/cib.crm",
+            sandbox.read("lab/cib.crm").replace("base=10s", "base=12s"),
+        );
+        assert_eq!(
+            diff("--format=text").stdout.contains("lab/cib-lint.toml"),
+            own.is_empty()
+        );
+    }
 }

@@ -17,6 +17,18 @@ pub enum OrderAction {
     Promote,
 }
 
+impl std::fmt::Display for OrderAction {
+    /// Writes Pacemaker's name of the action, such as `start`.
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(match self {
+            Self::Demote => "demote",
+            Self::Stop => "stop",
+            Self::Start => "start",
+            Self::Promote => "promote",
+        })
+    }
+}
+
 impl OrderAction {
     /// Parses an action name such as `start`.
     fn read(name: &str) -> Option<Self> {

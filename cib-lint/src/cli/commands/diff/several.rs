@@ -14,6 +14,7 @@ use crate::cli::input::{self, InputFile};
 use crate::cli::output::{self, Access};
 use crate::cli::settings::scope::{self, SettingsScope};
 use crate::cli::{CommandResult, EXIT_ERROR};
+use crate::compare::shared_machines::{self, Versions};
 use crate::compare::side::NewSide;
 use crate::compare::{self, DiffReport};
 use crate::linter::analysis::free_xml_trees;
@@ -69,20 +70,27 @@ pub(super) fn run(args: &DiffArgs, clusters: Clusters, color: Color) -> CommandR
         },
     );
 
-    let mut reports = Vec::new();
-    for (new, index) in new.iter().zip(&paired) {
-        let old = index.map(|index| &old[index]);
-        if old.is_some_and(|old| have_same_texts(&old.sources, &new.sources)) {
-            continue;
-        }
-        if new.is_accessory && old.is_none_or(|old| old.is_accessory) {
-            output::print_message(&describe_accessory(new.sources[0].name()));
-            continue;
-        }
+    let old_of = |index: usize| paired[index].map(|index| &old[index]);
+    let mut scopes = Vec::new();
+    for (index, new) in new.iter().enumerate() {
+        scopes.push(scope_if_changed(args, old_of(index), new)?);
+    }
+    let mut versions = Vec::new();
+    for (index, (new, scope)) in new.iter().zip(&scopes).enumerate() {
+        versions.push(Versions {
+            old: old_of(index).map_or_default(|old| &old.sources[..]),
+            new: &new.sources,
+            config: scope.as_ref().map(|scope| scope.linter.config()),
+        });
+    }
+    let shared_machines = shared_machines::new_findings(&versions);
 
-        let scope =
-            SettingsScope::for_report(&args.settings, new.settings.as_deref(), new.sources.iter())?
-                .with_rules()?;
+    let mut reports = Vec::new();
+    for (index, (new, findings)) in new.iter().zip(shared_machines).enumerate() {
+        let Some(scope) = &scopes[index] else {
+            continue;
+        };
+        let old = old_of(index);
         let mut report = match old {
             Some(old) => DiffReport::of_versions(
                 &old.sources,
@@ -94,6 +102,8 @@ pub(super) fn run(args: &DiffArgs, clusters: Clusters, color: Color) -> CommandR
         };
         free_xml_trees(old.iter().flat_map(|old| &old.sources).chain(&new.sources));
         report.new = new.identity.title(&report.new);
+        report.worse.extend(findings);
+        report.add_hidden_settings(scope.hidden.as_ref());
         reports.push((report, args.strict || scope.args.strict));
     }
     for (index, old) in old.iter().enumerate() {
@@ -112,6 +122,24 @@ pub(super) fn run(args: &DiffArgs, clusters: Clusters, color: Color) -> CommandR
     let status =
         |(report, strict): &(DiffReport, bool)| exit_status(report, args, gate(args, *strict));
     Ok(reports.iter().map(status).max().unwrap_or_default())
+}
+
+/// Returns the settings of a cluster, or `None` if it needs no report.
+fn scope_if_changed(
+    args: &DiffArgs,
+    old: Option<&Cluster>,
+    new: &Cluster,
+) -> CommandResult<Option<SettingsScope>> {
+    if old.is_some_and(|old| have_same_texts(&old.sources, &new.sources)) {
+        return Ok(None);
+    }
+    if new.is_accessory && old.is_none_or(|old| old.is_accessory) {
+        output::print_message(&describe_accessory(new.sources[0].name()));
+        return Ok(None);
+    }
+    let scope =
+        SettingsScope::for_report(&args.settings, new.settings.as_deref(), new.sources.iter())?;
+    Ok(Some(scope.with_rules()?))
 }
 
 /// Makes a cluster of each CIB, as the lint does: of several CIBs in one folder, none has the related files. `names` has
