@@ -119,6 +119,9 @@ impl Standard {
         add()
             .map_err(|mistake: Mistake| invalid_setting(source, &mistake.span, &mistake.message))?;
 
+        if self.hashes.len() == self.checks.len() {
+            return Ok(());
+        }
         // This form of the tables has neither their layout nor their comments.
         let tables: Table =
             toml::from_str(source.text()).map_err(|error| toml_error(source, &error))?;
