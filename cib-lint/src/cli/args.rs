@@ -314,7 +314,7 @@ pub(super) struct SettingsArgs {
     /// It selects the releases of Pacemaker, corosync, pcs and crmsh, and the agents.
     #[arg(long, value_parser = platform, help_heading = CLUSTER)]
     pub(super) platform: Option<&'static Platform>,
-    /// Evaluate date rules at this time, such as `2026-07-01` or `2026-07-01T20:00+02:00` [default: now]
+    /// Evaluate date rules and `expires` at this time, such as `2026-07-01` or `2026-07-01T20:00+02:00` [default: now]
     ///
     /// A time without an offset is in UTC.
     #[arg(long, value_name = "DATE", value_parser = now, help_heading = CLUSTER)]
