@@ -32,6 +32,7 @@ mod separate_options;
 mod settings;
 #[cfg(feature = "readers")]
 mod statements;
+mod stray_words;
 mod tag;
 #[cfg(feature = "readers")]
 mod translated;
@@ -372,6 +373,9 @@ impl<'t> Search<'t> {
             .is_some_and(|found| (tag.name.start..tag.end).contains(&found.start));
         if has_secret {
             self.secret_tag_end = Some(tag.end);
+        }
+        if names.secret && tag.value(self.text, "value").is_some() {
+            self.found.extend(stray_words::after(self.text, end));
         }
         let rest = tag.end..end;
         // Only whitespace should follow a tag with a secret. Other text suggests that a quote in the secret ended the

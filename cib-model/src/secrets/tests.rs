@@ -573,3 +573,26 @@ fn id_that_ends_with_resource_or_node_is_no_secret() {
         assert_hides_marker(&format!("<primitive id='bmc'/>{pair}"));
     }
 }
+
+#[test]
+fn masks_further_words_of_unquoted_password() {
+    assert_masked_as(
+        r#"<nvpair name="passwd" value="a"/> <nvpair name="bc" id="f-bc"/> <nvpair name="ip" value="h"/>"#,
+        r#"<nvpair name="passwd" value="*"/> <nvpair name="**" id="f-**"/> <nvpair name="ip" value="h"/>"#,
+    );
+
+    // A name without a value is no secret elsewhere.
+    let flag = r#"<nvpair name="ip" value="h"/> <nvpair name="lanplus"/>"#;
+    assert_masked_as(flag, flag);
+}
+
+#[cfg(feature = "readers")]
+#[test]
+fn masks_further_words_of_password_in_crm_text() {
+    assert_masked_as(
+        "primitive f stonith:fence_ipmilan params password=first second third ip=h op monitor\n",
+        "primitive f stonith:fence_ipmilan params password=***** ****** ***** ip=h op monitor\n",
+    );
+    let next = "primitive f stonith:fence_ipmilan params password=first op monitor\n";
+    assert_masked_as(next, &next.replace("first", "*****"));
+}
