@@ -18,18 +18,18 @@ use cib_tests::tools::{self, Tool};
 
 use crate::bases::{TWO_HOSTS, generate};
 
-/// Two unreachable hosts with RFC 5737 addresses: the first fails at once, the second hangs. Their second level only
-/// writes a file.
+/// Two unreachable hosts with RFC 5737 addresses: the first fails at once, the second hangs. The test replaces the
+/// agent of their second level with `fence_dummy`, which only writes a file, and which cib-gen refuses.
 const UNREACHABLE_HOSTS: &str = r#"
 delay = "3s"
 [[hypervisor]]
 uri = "lxc+tcp://192.0.2.1/"
 guests = ["a"]
-second-level = { agent = "fence_dummy", parameters = { status_file = "/run/h1" } }
+second-level = { agent = "fence_site", parameters = { status_file = "/run/h1" } }
 [[hypervisor]]
 uri = "lxc+tcp://198.51.100.7/"
 guests = ["b"]
-second-level = { agent = "fence_dummy", parameters = { status_file = "/run/h2" } }
+second-level = { agent = "fence_site", parameters = { status_file = "/run/h2" } }
 "#;
 
 fn document(spec: &str) -> String {
@@ -93,7 +93,7 @@ fn the_second_level_takes_over_when_the_host_is_down() {
     if !require("a second level", &[Tool::Stonith]) {
         return;
     }
-    let seed = document(UNREACHABLE_HOSTS);
+    let seed = document(UNREACHABLE_HOSTS).replace("fence_site", "fence_dummy");
     let Some(cluster) = OneNodeCluster::require("a second level with a live fencer", Some(&seed))
     else {
         return;
