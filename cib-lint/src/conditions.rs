@@ -3,6 +3,7 @@
 //! `status` and `drill` both report this list, so that they name the same cause in the same words.
 
 mod blame;
+mod replication;
 mod wording;
 
 use std::collections::BTreeMap;
@@ -19,6 +20,7 @@ use cib_model::facts::left_by;
 use cib_model::internal::{ConditionKind, Judgement, Management, management};
 use cib_model::value::DateTime;
 use cib_model::{Cluster, Span};
+pub(crate) use replication::{describe_replicas, out_of_sync, outdating_constraint, replica_state};
 pub(crate) use wording::{describe, names, names_are, service_names, unhealthy};
 
 /// A temporary state. It displays as a clause, such as "`web1` is offline".

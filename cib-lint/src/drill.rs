@@ -45,8 +45,6 @@ use cib_model::drill::HarmKind;
 pub use effect::Severity;
 pub use gate::DrillGate;
 #[cfg(feature = "html")]
-pub use html::html;
-#[cfg(feature = "html")]
 pub(crate) use html::{outage_causes, verdict_and_table};
 pub use json::json;
 #[cfg(feature = "cli")]
@@ -282,6 +280,9 @@ pub struct EventHarm {
     /// For an outage that ends with some present conditions: a clause that starts with "because", and names them.
     #[serde(skip)]
     conditions: Option<String>,
+    /// Whether the subject is down because of the outage of another resource.
+    #[serde(skip)]
+    is_passed_on: bool,
     /// The meta-attribute whose default causes the harm. The overview has such harms in one note.
     #[serde(skip)]
     unset: Option<&'static str>,

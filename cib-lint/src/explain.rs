@@ -33,10 +33,10 @@ pub(crate) use terminal::terminal;
 
 /// The end of the remedy of each rule about `corosync.conf`. Without a link, the reader needs the steps themselves.
 const LOADING_COROSYNC_CONF: Part = Part::SeeManual {
-    markdown: "To put an edit of corosync.conf into effect, see [Changes to corosync.conf](../fencing.md#changes-to-corosyncconf).",
+    markdown: "To put an edit of corosync.conf into effect, see [Changes to corosync.conf](../changing-settings.md#changes-to-corosyncconf).",
     plain: "Check an edited corosync.conf with `corosync -t`, and copy it to all nodes. `corosync-cfgtool -R` then loads \
         most settings. Others need a restart of all nodes, such as `wait_for_all`, or `two_node` and the quorum device if \
-        sbd runs without a disk. The manual lists them in docs/reference/fencing.md.",
+        sbd runs without a disk. The manual lists them in docs/reference/changing-settings.md.",
 };
 
 /// Returns the page of a rule as Markdown.

@@ -106,6 +106,34 @@ pub fn read(files: Vec<(String, Vec<u8>)>) -> Inputs {
     }
 }
 
+/// A kind of file of which a cluster has only one.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize)]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum UniqueFile {
+    /// The CIB, also as the output of crm or pcs.
+    Cib,
+    /// `corosync.conf`.
+    Corosync,
+    /// An archive, which has all files of the cluster.
+    Archive,
+}
+
+impl UniqueFile {
+    /// Returns the kind of a file. `None` for any other, such as a libvirt domain, or a file that [`read`] rejects.
+    pub fn of(name: &str, bytes: Vec<u8>) -> Option<Self> {
+        if ArchiveKind::detect(&*bytes).is_some() {
+            return Some(Self::Archive);
+        }
+
+        let source = decode(name, bytes).and_then(validate).ok()?;
+        if FileKind::is_read_as_cib(&source) {
+            return Some(Self::Cib);
+        }
+        (FileKind::of(&source) == Some(FileKind::Corosync)).then_some(Self::Corosync)
+    }
+}
+
 /// Returns a note if the files cannot be linted together because they include several CIBs.
 pub(crate) fn multiple_cibs_note(sources: &[SourceFile]) -> Option<String> {
     let cibs = project::cibs(sources).count();

@@ -68,7 +68,9 @@ pub use crate::cluster::quorum::{
 };
 pub use crate::cluster::recorded_failures::ignored_failures;
 pub use crate::cluster::release::{ReleaseOrigin, known_release, release_of};
-pub use crate::cluster::replication::{broken_replication, doubtful_drbd_score};
+pub use crate::cluster::replication::{
+    broken_replication, doubtful_drbd_score, recorded_replication,
+};
 pub use crate::cluster::resources::sbd_devices::lacks_sbd_devices;
 pub use crate::cluster::shared_storage::dlm;
 pub use crate::cluster::shipping::{

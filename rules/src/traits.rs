@@ -159,6 +159,8 @@ pub struct Traits {
     pub has_no_cause: bool,
     /// Whether the rule leaves out work if [`Context::is_for_verdicts`](crate::Context) is set. Other rules never see that set.
     pub is_shorter_for_verdicts: bool,
+    /// Whether many users must live with the risk, so that the help of a warning says how to accept it.
+    pub is_often_accepted: bool,
     /// Whether some of the findings have a fix.
     pub has_fix: bool,
 }
@@ -183,6 +185,7 @@ impl Traits {
         explains_lost_quorum: false,
         has_no_cause: false,
         is_shorter_for_verdicts: false,
+        is_often_accepted: false,
         has_fix: false,
     };
 

@@ -222,7 +222,7 @@ fn broken_fencing_is_refused_if_it_worked_before() {
     assert_eq!(first.safety, Safety::NeedsAttention);
     assert!(
         note_text(&first.generated)
-            .contains("`a` cannot be fenced, because of fence-domain-of-another-node")
+            .contains("`a` cannot be fenced, because a fence device may power off the wrong node")
     );
 
     let working = merged(&running(ON, "", ""), &["a", "b"]).document;

@@ -64,6 +64,13 @@ pub fn text(report: &DiffReport, color: bool, width: usize, out: &mut dyn Write)
     page.write(out)
 }
 
+impl DiffReport {
+    /// Returns the sentences with which the text ends, such as "No changes."
+    pub fn summary(&self) -> String {
+        rows::summary(self)
+    }
+}
+
 fn add_change(page: &mut Page, change: &ChangeLine) {
     let (prefix, style) = match change.kind {
         _ if change.is_property => ("    ".to_owned(), Style::Normal),

@@ -2,6 +2,7 @@
 
 mod conditions;
 mod fencing;
+mod replicas;
 pub(super) mod scores;
 mod separations;
 mod stage;
@@ -38,7 +39,8 @@ const MAX_WORK: usize = 50_000_000;
 const MAX_EXPLAINED_WORK: usize = MAX_WORK / 100;
 /// The minimum amount of work that justifies starting threads.
 const MIN_PARALLEL_WORK: usize = 5_000;
-const TOO_LARGE: &str = "the cluster is too large to try every event; `--event` tries one";
+const TOO_LARGE: &str =
+    "the cluster is too large to try every event; `cib-lint drill --event` tries one";
 
 /// How much of each event's placements a report keeps.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -305,11 +307,15 @@ impl DrillReport {
         self.events = played;
         let all = [events, &variants].concat();
         self.add_conditions((cluster, now), drill, &all, budget - possible.len());
+        let judgement = Judgement::new(drill).ok();
+        if let Some(judgement) = &judgement {
+            replicas::add_causes(&mut self.events, cluster, judgement);
+        }
         self.assumed = Assumed {
             node_attributes: hides_node_attributes(cluster.parsed()),
             sets: assumption(cluster.parsed()),
             quorum: assumed_quorum(drill, events),
-            promotion_scores: Judgement::new(drill).is_ok_and(|it| it.assumes_promotion_scores()),
+            promotion_scores: judgement.is_some_and(|it| it.assumes_promotion_scores()),
         };
         self.running = self.running(drill, events, &redactor);
         let found = drill.found().unwrap_or_default();

@@ -1,6 +1,6 @@
 //! The effects that an event can have, with their severity and wording.
 
-use crate::text::phrases::{line, name};
+use crate::text::phrases::{as_clause, line, name};
 use crate::text::terminal::Style;
 
 /// The severity of an outcome, worst first.
@@ -53,6 +53,8 @@ pub(super) enum Place<'r> {
     Without(&'r str, bool),
     /// Not a node, but the cause of a harm as a clause that starts with "because", with its line.
     Cause(&'r str, Option<u32>),
+    /// Not a node, but a sentence that says what is wrong with the fencing.
+    Fault(&'static str),
     /// The node does not matter, or a summary covers several.
     Unnamed,
 }
@@ -70,7 +72,7 @@ pub(super) enum Kind {
     Unfenceable,
     /// A warning says that the fencing may not work.
     FencingDisputed,
-    /// The rule whose finding breaks or disputes the fencing.
+    /// The reason why the fencing is broken or disputed.
     FencingCause,
     NoQuorum,
     AwaitsConfirmation,
@@ -172,7 +174,7 @@ impl Kind {
             Place::All => "all nodes".to_owned(),
             Place::Unnamed if !self.is_change() => "the node".to_owned(),
             Place::Unnamed if subject.is_plural => "other nodes".to_owned(),
-            Place::Unnamed | Place::Cause(..) => "another node".to_owned(),
+            Place::Unnamed | Place::Cause(..) | Place::Fault(_) => "another node".to_owned(),
         };
         let on = match place {
             Place::Unnamed if self == Self::Stops => " on some nodes".to_owned(),
@@ -182,6 +184,7 @@ impl Kind {
         let because = match place {
             Place::Cause(clause, Some(number)) => format!("{} (line {number})", line(clause)),
             Place::Cause(clause, None) => line(clause),
+            Place::Fault(sentence) => format!("because {}", as_clause(sentence)),
             _ => String::new(),
         };
         let cause = if because.is_empty() {
@@ -208,7 +211,8 @@ impl Kind {
             Self::NoRetry => "Pacemaker does not try a restart first".to_owned(),
             Self::Unfenceable => format!("{node} CANNOT BE FENCED"),
             Self::FencingDisputed => format!("the fencing of {node} may not work"),
-            Self::FencingCause => format!("because of {who}"),
+            Self::FencingCause if because.is_empty() => "for several reasons".to_owned(),
+            Self::FencingCause => because,
             Self::NoQuorum => {
                 "QUORUM IS LOST: no node is fenced, and nothing fails over".to_owned()
             }

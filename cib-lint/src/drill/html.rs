@@ -1,30 +1,21 @@
 //! The drill report as HTML tables.
 
-use std::io::{self, Write};
-
 use maud::{Html, html as markup};
 
 use super::DrillReport;
 use super::effect::Severity;
 use super::sections::{Line, Overview, Section};
+use crate::linter::review::Review;
 use crate::text::html::inline_markup;
 use crate::text::terminal::Style;
 
-/// Writes the table and its heading as an HTML fragment. Colours only repeat information that is in the text.
-pub fn html(report: &DrillReport, out: &mut dyn Write) -> io::Result<()> {
-    let overview = Overview::new(report);
-    let part = markup! {
-        h3 { (overview.title) }
-        p { "Result: " (span(&overview.verdict)) }
-        (tables(&overview))
-    };
-    out.write_all(part.into_string().as_bytes())
-}
-
 /// Returns the worst result as a phrase, and the tables without a heading. Also returns whether that result is an outage,
-/// or a recovery that is not correct.
-pub(crate) fn verdict_and_table(report: &DrillReport) -> ((Html, Html), bool) {
-    let overview = Overview::new(report);
+/// or a recovery that is not correct. Colours only repeat information that is in the text.
+pub(crate) fn verdict_and_table(report: &DrillReport, review: &Review) -> ((Html, Html), bool) {
+    let mut overview = Overview::new(report);
+    if review.lacks_options {
+        overview.commands.clear();
+    }
     let parts = (span(&overview.verdict), tables(&overview));
     (parts, overview.worst <= Severity::Risk)
 }
@@ -41,7 +32,7 @@ pub(crate) fn outage_causes(report: &DrillReport) -> Vec<u32> {
 fn tables(overview: &Overview) -> Html {
     markup! {
         @for section in &overview.sections { (table(section)) }
-        @for note in &overview.notes { p.place { (inline_markup(note)) } }
+        @for note in overview.notes.iter().chain(&overview.commands) { p.place { (inline_markup(note)) } }
     }
 }
 

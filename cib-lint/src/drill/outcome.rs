@@ -148,53 +148,50 @@ fn reactions<'r>(event: &'r PlayedEvent, node: Place<'r>) -> Vec<Effect<'r>> {
     kinds.extend(event.never_settles.then_some(Kind::NeverSettles));
 
     let verdict = event.to_fence.as_ref().and(event.fencing.first());
-    let mut fencing = fencing_problems(event.not_fenced, verdict);
-    if fencing.is_empty() {
-        fencing.extend(
-            event
-                .fenced_by
-                .iter()
-                .map(|device| (Kind::Fences, &**device)),
-        );
-    }
+    let problems = fencing_problems(event.not_fenced, verdict);
+    let devices = event.fenced_by.iter().filter(|_| problems.is_empty());
+    let fencing = devices.map(|device| (Kind::Fences, &**device));
 
-    let kinds = kinds.into_iter().map(|kind| (kind, ""));
+    let kinds = kinds.iter().chain(&problems).map(|kind| (*kind, ""));
     let effects = kinds.chain(fencing).map(|(kind, resource)| Effect {
         kind,
-        // The reactions before this one concern the resource, whichever node runs it.
-        place: if kind < Kind::Unfenceable {
-            Place::Unnamed
-        } else {
-            node
+        place: match kind {
+            Kind::FencingCause => fault(verdict),
+            // The reactions before this one concern the resource, whichever node runs it.
+            _ if kind < Kind::Unfenceable => Place::Unnamed,
+            _ => node,
         },
         resource,
     });
     effects.chain(guest_reactions(event)).collect()
 }
 
-/// Returns what goes wrong when a node must be fenced, with the rule that says so.
-fn fencing_problems<'r>(
-    reason: Option<NotFenced>,
-    node: Option<&NodeVerdict>,
-) -> Vec<(Kind, &'r str)> {
-    let rule = node.and_then(|node| node.rules.first().copied());
-    let cause = (Kind::FencingCause, rule.unwrap_or_default());
+/// Returns what goes wrong when a node must be fenced.
+fn fencing_problems(reason: Option<NotFenced>, node: Option<&NodeVerdict>) -> Vec<Kind> {
+    let with_cause = |kind| match node.and_then(NodeVerdict::cause) {
+        Some(_) => vec![kind, Kind::FencingCause],
+        None => vec![kind],
+    };
     match reason {
-        Some(NotFenced::Disabled) => vec![(Kind::FencingDisabled, "")],
+        Some(NotFenced::Disabled) => vec![Kind::FencingDisabled],
         // Such a device may report success, and then Pacemaker does not wait.
         Some(NotFenced::Impossible) if node.is_some_and(NodeVerdict::has_hidden_fault) => {
-            vec![(Kind::Unfenceable, ""), cause]
+            with_cause(Kind::Unfenceable)
         }
-        Some(NotFenced::Impossible) => {
-            vec![(Kind::Unfenceable, ""), (Kind::AwaitsConfirmation, "")]
-        }
-        Some(NotFenced::Unmanaged) => vec![(Kind::FencingDelayed, "")],
-        Some(NotFenced::NoQuorum) => vec![(Kind::NoQuorum, "")],
+        Some(NotFenced::Impossible) => vec![Kind::Unfenceable, Kind::AwaitsConfirmation],
+        Some(NotFenced::Unmanaged) => vec![Kind::FencingDelayed],
+        Some(NotFenced::NoQuorum) => vec![Kind::NoQuorum],
         None if node.is_some_and(|node| node.verdict == Fenceability::Disputed) => {
-            vec![(Kind::FencingDisputed, ""), cause]
+            with_cause(Kind::FencingDisputed)
         }
         None => Vec::new(),
     }
+}
+
+/// Returns the place of the effect that says why the fencing of a node is broken or disputed.
+fn fault(node: Option<&NodeVerdict>) -> Place<'static> {
+    node.and_then(NodeVerdict::cause)
+        .map_or(Place::Unnamed, Place::Fault)
 }
 
 /// Returns how the cluster fences the guests of a failed hypervisor, in display order.
@@ -205,17 +202,19 @@ fn guest_reactions(event: &PlayedEvent) -> Vec<Effect<'_>> {
         .map(|node| (&node.node, node))
         .collect();
     let effects = event.guests.iter().flat_map(|guest| {
-        let mut kinds = fencing_problems(guest.not_fenced, verdicts.get(&guest.node).copied());
+        let verdict = verdicts.get(&guest.node).copied();
+        let mut kinds = fencing_problems(guest.not_fenced, verdict);
         if kinds.is_empty() {
-            kinds.push((Kind::Fenced, ""));
+            kinds.push(Kind::Fenced);
         }
-        kinds.into_iter().map(|(kind, resource)| Effect {
+        kinds.into_iter().map(move |kind| Effect {
             kind,
             place: match kind {
-                Kind::AwaitsConfirmation | Kind::NoQuorum | Kind::FencingCause => Place::Unnamed,
+                Kind::FencingCause => fault(verdict),
+                Kind::AwaitsConfirmation | Kind::NoQuorum => Place::Unnamed,
                 _ => Place::Node(&guest.node),
             },
-            resource,
+            resource: "",
         })
     });
     let mut effects: Vec<_> = effects.collect();

@@ -4,22 +4,20 @@ mod defaults;
 pub(super) mod events;
 mod groups;
 mod lines;
+mod notes;
 mod placement;
 mod summary;
+mod verdict;
 
-use cib_model::drill::HarmKind;
-use cib_model::text::{prose_list, truncated_list};
-use events::EventRow;
+pub(super) use verdict::blame;
 
-use super::effect::{Kind, Severity};
-use super::{AssumedQuorum, DrillReport, EventKind, PlayedEvent, Role};
-use crate::text::phrases::{count, line, name};
+use super::effect::Severity;
+use super::{DrillReport, EventKind, PlayedEvent};
+use crate::text::phrases::{line, name};
 use crate::text::terminal::Style;
 
 /// The maximum number of event lines in an overview. Beyond it, similar events are summarized.
 const MAX_LINES: usize = 60;
-/// The maximum number of services to name that can run on only one node.
-const MAX_CONFINED: usize = 5;
 /// The maximum number of present conditions to list.
 const MAX_CONDITIONS: usize = 8;
 
@@ -37,10 +35,12 @@ pub(super) struct Overview {
         expect(dead_code, reason = "only the HTML report ranks drills")
     )]
     pub(super) worst: Severity,
-    /// The worst result, such as "an outage in 3 of 9 events".
+    /// The worst result, such as "an outage of db in 3 of 9 events".
     pub(super) verdict: Line,
     pub(super) sections: Vec<Section>,
     pub(super) notes: Vec<String>,
+    /// Further notes, about the commands that show more.
+    pub(super) commands: Vec<String>,
 }
 
 /// A placement, or the events of one severity.
@@ -161,17 +161,7 @@ impl Overview {
             sections.insert(at, Section::placement(heading, rows));
         }
         sections.splice(..0, conditions(report));
-        let (mut verdict, worst) = verdict(report, &rows);
-        if worst == Severity::Outage {
-            verdict.extend(blame(report));
-        } else if let Some(blocked) = report.running.iter().find(|it| it.is_blocked) {
-            verdict = format!("{verdict}; {} is blocked already", name(blocked.member()));
-        }
-        if report.is_read_in_part && worst != Severity::Outage {
-            verdict = format!(
-                "not fully checked, because part of the input is damaged or hidden; in the rest, {verdict}"
-            );
-        }
+        let (verdict, worst) = verdict::of(report, &rows);
         Self {
             title: match &report.cluster {
                 Some(cluster) => format!("Fire drill of cluster {}", name(cluster)),
@@ -180,7 +170,8 @@ impl Overview {
             worst,
             verdict: Line::new(verdict, worst.style()),
             sections,
-            notes: notes(report, &rows),
+            notes: notes::of(report, &rows),
+            commands: notes::commands(report, &rows),
         }
     }
 }
@@ -243,28 +234,6 @@ fn conditions(report: &DrillReport) -> Option<Section> {
         .then(|| Section::placement("Present conditions", rows.collect()))
 }
 
-/// Returns the clause to append to a result with outages, if the present conditions cause any of them.
-pub(super) fn blame(report: &DrillReport) -> Option<String> {
-    let events = report.events.iter().filter(|it| !it.event.is_variant());
-    let causes: Vec<_> = events
-        .flat_map(|event| &event.assumed_outcome().harms)
-        .filter(|harm| harm.kind.is_outage())
-        .map(|harm| harm.conditions.as_deref())
-        .collect();
-    let first = causes.iter().flatten().next()?;
-    let because = if causes.iter().flatten().all(|cause| cause == first) {
-        first
-    } else {
-        "because of the present conditions"
-    };
-    let extent = if causes.contains(&None) {
-        "partly "
-    } else {
-        ""
-    };
-    Some(format!(", {extent}{}", line(because)))
-}
-
 /// Returns the placements from the status section, unless they equal that of a cold start.
 fn current_placements(report: &DrillReport) -> Vec<Section> {
     let rows = |instances| {
@@ -296,158 +265,4 @@ fn current_placements(report: &DrillReport) -> Vec<Section> {
     } else {
         Vec::new()
     }
-}
-
-/// Describes the worst result, and returns its severity.
-fn verdict(report: &DrillReport, rows: &[EventRow<'_>]) -> (String, Severity) {
-    let outage = Severity::Outage;
-    if report.running.iter().any(|it| report.is_gap(it)) && !rows.is_empty() {
-        return (
-            "some resources do not run, even without a failure".to_owned(),
-            outage,
-        );
-    }
-    if report.gaps().next().is_some() {
-        return (
-            "some resources do not run after a cold start".to_owned(),
-            outage,
-        );
-    }
-
-    let starts_with = |kind| {
-        report
-            .start()
-            .is_some_and(|start| start.harms.iter().any(|it| it.kind == kind))
-    };
-    if starts_with(HarmKind::NotPromoted) {
-        return (
-            "some resources are not promoted after a cold start".to_owned(),
-            outage,
-        );
-    }
-
-    let has_outage = rows
-        .first()
-        .is_some_and(|it| it.severity == Severity::Outage);
-    match report.start().filter(|_| !has_outage) {
-        Some(start) if start.never_settles => {
-            return (
-                "the cluster never settles after a cold start".to_owned(),
-                outage,
-            );
-        }
-        Some(start) if !start.apart.is_empty() => {
-            return ("after a cold start, some resources run on another node than a resource that they need".to_owned(),
-                outage,
-            );
-        }
-        _ => {}
-    }
-    let Some(worst) = rows.first().map(|it| it.severity) else {
-        return (
-            "not known, no failure was simulated".to_owned(),
-            Severity::Unknown,
-        );
-    };
-    if starts_with(HarmKind::NodeFenced) && worst >= Severity::Harm {
-        return (
-            "a healthy node is fenced at a cold start".to_owned(),
-            Severity::Harm,
-        );
-    }
-
-    let all = count(rows.iter().map(|it| it.events).sum(), "event");
-    let alike: usize = rows
-        .iter()
-        .filter(|it| it.severity == worst)
-        .map(|it| it.events)
-        .sum();
-    let text = match worst {
-        Severity::Outage => format!("an outage in {alike} of {all}"),
-        Severity::Risk => format!("the cluster does not recover correctly in {alike} of {all}"),
-        Severity::Unknown => format!("not known for {alike} of {all}"),
-        Severity::Harm => format!("no outage, but side effects in {alike} of {all}"),
-        Severity::Handled => format!("no outage in {all}"),
-    };
-    (text, worst)
-}
-
-/// Returns the assumptions and next steps that apply to these rows.
-fn notes(report: &DrillReport, rows: &[EventRow<'_>]) -> Vec<String> {
-    let mut notes = Vec::new();
-    let has = |kind| rows.iter().any(|it| it.outcome.has(kind));
-    let has_event = |kind| rows.iter().any(|it| it.kind == kind);
-    let has_replicas = report.assumed.promotion_scores
-        && report.running.iter().any(|it| it.role == Role::Promoted);
-    let assumptions = [
-        (
-            report.assumed.node_attributes,
-            "no node is in standby or maintenance (`pcs config` does not show that)",
-        ),
-        (
-            has_event(EventKind::NodeFails) && report.assumed.quorum.is_some(),
-            match report.assumed.quorum {
-                Some(AssumedQuorum::EqualVotes) => "each node has one vote",
-                Some(AssumedQuorum::EqualVotesAndTie) => {
-                    "each node has one vote, quorum survives the loss of a hypervisor with half of them"
-                }
-                _ if has(Kind::NoQuorum) => "quorum holds in the other events",
-                _ => "quorum holds",
-            },
-        ),
-        (has(Kind::Fences) || has(Kind::Fenced), "fencing succeeds"),
-        (has_replicas && !rows.is_empty(), "replicas are in sync"),
-    ];
-    let mut assumptions: Vec<_> = assumptions
-        .iter()
-        .filter(|it| it.0)
-        .map(|it| it.1)
-        .collect();
-    assumptions.extend(report.assumed.sets);
-    if !assumptions.is_empty() {
-        notes.push(format!("Assumes that {}.", prose_list(assumptions, "and")));
-    }
-    notes.extend(defaults::notes(report));
-    if !report.confined.is_empty() {
-        let confined = report
-            .confined
-            .iter()
-            .map(|(service, node)| format!("{} ({})", name(service), name(node)));
-        notes.push(format!(
-            "Allowed on only one node: {}.",
-            truncated_list(confined, MAX_CONFINED)
-        ));
-    }
-    let hints = [
-        (
-            report.conditions.has_failures,
-            "`cib-lint status` shows the recorded failures, and how to clean them up.",
-        ),
-        (
-            has(Kind::Apart) || report.start().is_some_and(|it| !it.apart.is_empty()),
-            "`cib-lint --select area:colocation` names the missing colocations.",
-        ),
-        (
-            has(Kind::Rebalances),
-            "Set `resource-stickiness` to prevent the moves marked \"no stickiness\".",
-        ),
-        (
-            has(Kind::Unfenceable) || has(Kind::FencingDisputed),
-            "`cib-lint fencing` shows why a node cannot be fenced.",
-        ),
-        (
-            report.runs_nothing(),
-            "To simulate failures, set `stonith-enabled=false` in a copy of the file.",
-        ),
-        (
-            report.doubt.is_some(),
-            "To simulate failures, use `cibadmin --query --scope configuration`.",
-        ),
-    ];
-    notes.extend(hints.iter().filter(|it| it.0).map(|it| it.1.to_owned()));
-    notes.extend(rows.first().map(|worst| {
-        let event = &worst.example;
-        format!("To see one event in detail: `cib-lint drill --event '{event}' FILE`")
-    }));
-    notes
 }

@@ -25,17 +25,21 @@ pub fn table(
 ) -> io::Result<()> {
     let overview = Overview::new(report);
     let mut page = new_page(color, width);
-    add_paragraph(&mut page, &overview.title, Style::Strong);
+    // Scripts and pagers show the first line alone, so it is not wrapped.
+    let headline = format!("{}: {}", overview.title, overview.verdict.text);
+    page.line(0, &headline, overview.verdict.style);
     page.blank_line();
     add_sections(&mut page, &overview.sections);
-    if !overview.notes.is_empty() {
+    let notes = [overview.notes, overview.commands].concat();
+    if !notes.is_empty() {
         page.blank_line();
     }
 
-    for note in &overview.notes {
+    for note in &notes {
         add_paragraph(&mut page, note, Style::Faint);
     }
 
+    // A long table pushes the first line off the screen.
     page.blank_line();
     let verdict = format!("Result: {}", overview.verdict.text);
     add_paragraph(&mut page, &verdict, overview.verdict.style);

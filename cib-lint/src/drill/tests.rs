@@ -514,7 +514,7 @@ fn sorts_events_by_severity() {
             "Handled by the cluster"
         ]
     );
-    assert!(table_text(&report).contains("Result: an outage in 1 of 4 events\n"));
+    assert!(table_text(&report).contains("Result: an outage of c in 1 of 4 events\n"));
 }
 
 #[test]
@@ -561,9 +561,9 @@ fn unfenceable_node_blocks_the_failover() {
 #[test]
 fn notes_mention_only_what_occurs() {
     let mut report = report("n1 n2", "a", "n1: a", &[("fails n1", "n2: a")]);
-    let notes = Overview::new(&report).notes;
-    assert_eq!(notes[0], "Assumes that quorum holds.");
-    assert_eq!(notes.len(), 2);
+    let overview = Overview::new(&report);
+    assert_eq!(overview.notes, ["Assumes that quorum holds."]);
+    assert_eq!(overview.commands.len(), 1);
     report.events[1].unforced = vec!["a".to_owned()];
     assert!(Overview::new(&report).notes[1].contains("resource-stickiness"));
 }

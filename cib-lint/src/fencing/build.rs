@@ -28,7 +28,9 @@ use super::{
     Outcome, Split, Tie, Way, Weakness,
 };
 use crate::linter::Config;
-use crate::linter::core_checks::verdict::{Fenceability, FencingFindings, NodeVerdict, list_rules};
+use crate::linter::core_checks::verdict::{
+    Fenceability, FencingFindings, NodeVerdict, describe_rules,
+};
 use crate::linter::project::Project;
 
 impl FencingReport {
@@ -147,24 +149,24 @@ fn in_terms_of_model(node: &NodeVerdict) -> FencingVerdict {
 
 /// Explains a verdict that the devices in the report do not show.
 fn reason_for(node: &NodeVerdict, cluster: &Cluster<'_>) -> Option<Weakness> {
-    let rules = list_rules(&node.rules).replace('`', "");
-    let see_rules = if node.rules.is_empty() {
+    let causes = describe_rules(&node.rules);
+    let details = if node.rules.is_empty() {
         String::new()
     } else {
-        format!(" ({rules})")
+        format!(": {causes}")
     };
     let text = match node.verdict {
         Fenceability::Broken if node.is_decided_by_quorum => {
-            format!("because the other nodes lose quorum with it{see_rules}")
+            format!("because the other nodes lose quorum with it{details}")
         }
         Fenceability::Disputed if node.is_decided_by_quorum => {
-            format!("unknown: quorum depends on a node that the CIB lacks{see_rules}")
+            format!("unknown: quorum depends on a node that the CIB lacks{details}")
         }
         Fenceability::Disputed if node.has_failed_earlier => format!(
             "unknown: an earlier attempt to fence it has failed; {}",
             node.advice_after_failure()
         ),
-        Fenceability::Disputed => format!("unknown: may not work, because of {rules}"),
+        Fenceability::Disputed => format!("unknown: may not work, because {causes}"),
         Fenceability::Unknown => {
             format!("unknown: {}", node.doubt.as_ref()?.details())
         }
@@ -173,11 +175,11 @@ fn reason_for(node: &NodeVerdict, cluster: &Cluster<'_>) -> Option<Weakness> {
         // After a probe, its report has the remaining steps.
         _ if node.needs_retry() && !node.has_passed_probe && !cannot_join(cluster, &node.node) => {
             format!(
-                "because of {rules}; {}",
+                "because {causes}; {}",
                 failed_fencing_advice(cluster, &node.node)
             )
         }
-        _ => format!("because of {rules}"),
+        _ => format!("because {causes}"),
     };
     Some(Weakness::new(VERDICT, text))
 }

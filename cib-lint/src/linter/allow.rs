@@ -9,10 +9,13 @@ use cib_model::Span;
 use cib_model::text::{quote_value, truncated_list};
 use cib_model::value::DateTime;
 use cib_rules::finding::Finding;
+use cib_rules::internal::traits;
 use cib_rules::{Rule, Severity, Subject};
 pub(crate) use comment::{CommentAllow, Directives};
 pub(crate) use expiry::Expiry;
 use glob::Pattern;
+
+use super::diagnostic::Diagnostic;
 
 /// A setting that accepts findings of one rule.
 #[derive(Debug, Clone)]
@@ -80,4 +83,15 @@ pub(crate) fn describe_entry(rule: &Rule, subject: &str, now: Option<DateTime>) 
         "an `[[allow]]` entry to the cluster's cib-lint.toml with `rule = {:?}`, `subject = {subject:?}`{expires} and your `reason`",
         rule.id
     )
+}
+
+/// Adds to the help of a warning how to accept it, if many users must live with its risk.
+pub(super) fn offer_allow(found: &mut Diagnostic) {
+    if traits(found.rule).is_often_accepted
+        && found.severity() > Severity::Info
+        && let Some(help) = &mut found.finding.help
+    {
+        let entry = describe_entry(found.rule, "", None);
+        *help = format!("{help}; to accept the risk instead, add {entry}");
+    }
 }

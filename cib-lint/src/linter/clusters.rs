@@ -140,6 +140,7 @@ impl Linter {
     fn empty_review(&self, sources: &[SourceFile], main_files: &[usize]) -> Review {
         let mut review = Review {
             now: self.config.now,
+            lacks_options: self.config.lacks_options,
             ..Review::default()
         };
         review.report.rules.clone_from(&self.config.rules);

@@ -23,6 +23,10 @@ use cib_rules::{Area, ProfileOverride, Rule, Severity};
 /// The settings of a [`Linter`](super::Linter): which rules run, and for which kind of cluster.
 #[derive(Debug, Clone)]
 #[non_exhaustive]
+#[expect(
+    clippy::struct_excessive_bools,
+    reason = "the settings are independent"
+)]
 pub struct Config {
     /// The Pacemaker release to check for. `None` selects the release that wrote the document, else the newest known.
     pub pacemaker: Option<Version>,
@@ -57,6 +61,8 @@ pub struct Config {
     pub severities: Vec<(RuleSelector, Severity)>,
     /// The findings to accept instead of reporting them. This lacks the entries of a settings file that have `expires`.
     pub allows: Vec<Allow>,
+    /// Whether the user has no flags and no settings file, as on the web page. The advice then does not offer them.
+    pub lacks_options: bool,
     /// The allows that accept findings only until a certain day.
     pub(crate) expiring_allows: Vec<(Allow, Expiry)>,
     /// The platform that the cluster runs on, if the user has stated it.
@@ -112,6 +118,7 @@ impl Default for Config {
             selected: Vec::new(),
             severities: Vec::new(),
             allows: Vec::new(),
+            lacks_options: false,
             expiring_allows: Vec::new(),
             current_platform: None,
             has_whole_crm_files: false,

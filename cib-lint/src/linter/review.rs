@@ -44,6 +44,8 @@ pub struct Review {
     pub(crate) is_tolerated: bool,
     /// Whether the CIB of the running cluster is among the files.
     pub(crate) is_live: bool,
+    /// Whether the user has [no flags and no settings](crate::linter::Config::lacks_options).
+    pub(crate) lacks_options: bool,
     /// The [time](crate::linter::Config::now) of the lint.
     pub(crate) now: Option<DateTime>,
     /// The upgrades that were checked, such as "from Pacemaker 2.1.5 to Pacemaker 3.0.0".
@@ -244,6 +246,7 @@ impl Review {
         }
 
         self.now = self.now.or(other.now);
+        self.lacks_options |= other.lacks_options;
         self.clusters.extend(other.clusters);
         self.not_checked.extend(other.not_checked);
         self.upgrades.extend(other.upgrades);

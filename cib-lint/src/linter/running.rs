@@ -9,6 +9,7 @@ use cib_model::{Cluster, Parsed, Span};
 use cib_rules::internal::{Classification, Skip, ids, may_concern_core_check, traits};
 use cib_rules::{Context, Rule, Severity, reading};
 
+use super::allow::offer_allow;
 use super::analysis::{Analysis, AnalysisCache, RuleResult};
 use super::causes::link_causes;
 use super::core_checks::NodeSummary;
@@ -114,9 +115,12 @@ impl Linter {
         found
     }
 
-    /// Adds the first step and the known effect to each help, and keeps the suggested changes for the previews.
+    /// Adds the first step, the way to accept a risk, and the known effect to each help, and keeps the suggested changes for the previews.
     fn complete_helps(&self, original: Analysis<'_>, options: PassOptions, found: &mut Found) {
         put_fencing_first(original, found);
+        if !self.config.lacks_options {
+            found.iter_mut().for_each(offer_allow);
+        }
         // A preview may replace the known effect, so its advice must not have that yet.
         if self.previews != Previews::None && !options.omits_commands {
             add_proposals(&mut found.by_rule, options.document);

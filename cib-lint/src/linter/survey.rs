@@ -105,6 +105,7 @@ impl CibInfo {
             .iter()
             .map(|profile| format!("`{}`", profile.name));
         self.profile_note = match profiles.len() {
+            0 if linter.config.lacks_options => None,
             0 => profile_hint(cluster),
             _ => Some(format!(
                 "checked with the recommendations of {}",

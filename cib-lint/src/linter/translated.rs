@@ -72,7 +72,9 @@ impl Linter {
             && translation.language() == Language::Crm
             && !parsed.is_script
         {
-            core.advise_for_crm_file(self.config.has_whole_crm_files);
+            core.advise_for_crm_file(
+                !self.config.has_whole_crm_files && !self.config.lacks_options,
+            );
         }
         self.drop_effects_of_missing_backslashes(
             &mut of_rules,

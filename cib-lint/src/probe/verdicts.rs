@@ -7,7 +7,7 @@ use cib_rules::internal::retry_advice;
 use foldhash::HashMap;
 
 use super::report::{Outcome, ProbeReport};
-use crate::linter::core_checks::verdict::{Fenceability, NodeVerdict, list_rules};
+use crate::linter::core_checks::verdict::{Fenceability, NodeVerdict, describe_rules};
 
 /// Gives each node the same answer in both. An answer of a device refutes no finding: a wrong machine is on too.
 pub(super) fn reconcile(
@@ -57,9 +57,9 @@ pub(super) fn reconcile(
         };
         probed.result = result;
         report.notes.push(format!(
-            "the devices for {} answer, but its fencing {problem}: see {}",
+            "the devices for {} answer, but its fencing {problem}: {}",
             quote_value(&probed.name),
-            list_rules(&node.rules)
+            describe_rules(&node.rules)
         ));
     }
 }

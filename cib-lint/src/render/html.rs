@@ -85,7 +85,7 @@ pub fn html_review(
     options: &HtmlOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let clusters = overview::clusters(options);
+    let clusters = overview::clusters(review, options);
     let problems = by_urgency(problems(&review.report));
     let body = body(review, &problems, sources, options, &clusters);
     if options.is_body_only {
@@ -94,11 +94,14 @@ pub fn html_review(
 
     let cluster = clusters.first().filter(|_| clusters.len() == 1);
     let cluster = cluster.and_then(|it| it.name);
-    let verdict = overview::verdict(review, &Totals::of(&problems), &clusters);
+    let (line, risk) = overview::headline(review, &clusters);
     let title = match options.title {
         Some(title) => markup! { (plain(title)) },
         None => {
-            markup! { (TOOL.0) ": " @if let Some(cluster) = cluster { (name(cluster)) ": " } (verdict) }
+            markup! {
+                (TOOL.0) ": " @if let Some(cluster) = cluster { (name(cluster)) ": " } (line)
+                @if let Some(risk) = risk { " " (risk) }
+            }
         }
     };
     let body = markup! {
@@ -165,9 +168,9 @@ fn body(
             div.columns {
                 (side::sidebar(report, problems, options.clusters))
                 div {
-                    @for (problem, rank) in problems.iter().zip(1..) { (card::card(problem, rank, &files)) }
+                    @for (problem, rank) in problems.iter().zip(1..) { (card::card(review, problem, rank, &files)) }
                     (files.sections(problems))
-                    (rules(problems))
+                    (rules(review, problems))
                 }
             }
             (overview::coverage(review))
@@ -193,7 +196,7 @@ fn counts(
 }
 
 /// Renders the pages of the rules that have findings, folded.
-fn rules(problems: &[Problem<'_>]) -> Html {
+fn rules(review: &Review, problems: &[Problem<'_>]) -> Html {
     let mut rules: Vec<_> = problems.iter().map(|it| it.first.finding.rule).collect();
     rules.stable_sort_by_key(|rule| rule.id);
     rules.dedup_by_key(|rule| rule.id);
@@ -201,6 +204,7 @@ fn rules(problems: &[Problem<'_>]) -> Html {
         @if !rules.is_empty() {
             details.rules #rules {
                 summary { b { "Rule reference" } " the rules of these findings, with examples" }
+                @if review.lacks_options { p.place { "These pages are from the manual. The flags and settings in them belong to the command " code { "cib-lint" } "." } }
                 @for rule in rules { (explain::html(rule)) }
             }
         }

@@ -199,9 +199,10 @@ impl CoreOutcomes {
         matches!(connections.basis.reason, Reason::NoCib | Reason::Excerpt)
     }
 
-    /// Says how a hand-written crm file can be completed without an export.
-    pub(crate) fn advise_for_crm_file(&mut self, is_declared_whole: bool) {
-        let may_be_declared = !is_declared_whole && self.0.iter().any(CoreOutcome::is_excerpt);
+    /// Says how a hand-written crm file can be completed without an export. `offers_setting` allows the advice to set
+    /// `whole-cluster`.
+    pub(crate) fn advise_for_crm_file(&mut self, offers_setting: bool) {
+        let may_be_declared = offers_setting && self.0.iter().any(CoreOutcome::is_excerpt);
         for outcome in &mut self.0 {
             let lacks_nodes = matches!(outcome.basis.reason, Reason::UnlistedNodes { .. });
             if may_be_declared && (lacks_nodes || outcome.is_excerpt()) {

@@ -84,7 +84,7 @@ pub(super) fn of(project: &Project<'_>) -> (String, Vec<(&'static str, String)>)
         notes.extend(applies.then(|| note.to_owned()));
     }
 
-    if project.config.profiles.is_empty() {
+    if project.config.profiles.is_empty() && !project.config.lacks_options {
         notes.extend(profile_hint(cluster));
     }
     let rows = [

@@ -97,7 +97,7 @@ impl StatusReport {
             .first()
             .map(|it| summary::placement(&investigator, *it));
         let filter = selected.map(|_| &services[..]);
-        let mut groups = groups::by_root_cause(investigator.diagnose(&services), filter);
+        let mut groups = groups::by_root_cause(&snapshot, investigator.diagnose(&services), filter);
         // A fence device alone takes no service down, so it must not be named as the first cause of an outage.
         groups.stable_sort_by_key(|group| {
             let is_device = |it: &Diagnosis<'_>| it.subject.is_fence_device(&snapshot);

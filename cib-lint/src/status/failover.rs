@@ -4,8 +4,7 @@ use std::collections::BTreeSet;
 
 use cib_model::drill::Event;
 use cib_model::internal::{
-    Judgement, Loss, Shortfall, StableSort as _, acts_without, broken_replication,
-    down_without_conditions,
+    Judgement, Loss, Shortfall, StableSort as _, acts_without, down_without_conditions,
 };
 use cib_model::text::quote_value;
 use cib_model::value::Role;
@@ -14,7 +13,7 @@ use super::availability::Availability;
 use super::causes::Investigator;
 use super::snapshot::{Service, Snapshot};
 use super::wording::{names, outdated_peer};
-use crate::conditions::{self, Blame, Condition, service_names};
+use crate::conditions::{self, Blame, Condition, describe_replicas, service_names};
 
 /// The maximum work for simulating the failure of each node: nodes times nodes times services.
 const MAX_WORK: usize = 2_000_000;
@@ -261,25 +260,7 @@ fn replication_problem(
                 .working(service)
                 .any(|instance| instance.node == *node && instance.role != Role::Promoted)
     });
-    let first = replicas.first()?;
-    Some(match broken_replication(cluster, loss.service, first) {
-        Some(state) => {
-            let kind = if state.name.starts_with("master-") {
-                "promotion score "
-            } else {
-                ""
-            };
-            format!(
-                "the replica on {} is not in sync ({kind}{})",
-                quote_value(first),
-                state.value.as_str()
-            )
-        }
-        None => format!(
-            "the agent does not allow promotion on {}, probably because that replica is not in sync",
-            names(&replicas)
-        ),
-    })
+    describe_replicas(cluster, loss.service, &replicas)
 }
 
 /// Describes why nothing can fail over from `last`, the only available node. `nodes` describes the other nodes.
@@ -312,7 +293,7 @@ pub(super) fn without_other_node<'v>(
         return nodes.to_owned();
     }
     let stuck = names(service_names(snapshot.cluster, &stuck));
-    format!("{nodes}, and even without that, {stuck} could not")
+    format!("{nodes}, and even with every node available, {stuck} could not fail over")
 }
 
 /// Returns the present conditions that cause the losses, if these would not happen without the conditions.

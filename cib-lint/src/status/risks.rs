@@ -22,7 +22,7 @@ use super::forecast::Forecast;
 use super::snapshot::Snapshot;
 use super::wording::{self, names, names_are};
 use crate::conditions::leftover_bans;
-use crate::linter::core_checks::verdict::{Fenceability, NodeVerdict, list_rules};
+use crate::linter::core_checks::verdict::{Fenceability, NodeVerdict, describe_rules};
 use crate::report::core_reason::FILTERED;
 
 /// The risks as sentences, and as numbers for monitoring.
@@ -331,9 +331,9 @@ impl Risks {
         broken.retain(|node| !node.rules.is_empty());
         if !broken.is_empty() {
             self.messages.push(format!(
-                "{} cannot be fenced, because of {}",
+                "{} cannot be fenced, because {}",
                 names(broken.iter().map(|node| &node.node)),
-                list_rules(broken.iter().flat_map(|node| &node.rules))
+                describe_rules(broken.iter().flat_map(|node| &node.rules))
             ));
         }
     }

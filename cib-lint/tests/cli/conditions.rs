@@ -1,6 +1,7 @@
 //! The present conditions, which `status` and `drill` both name: offline nodes, maintenance, fail counts and manual bans.
 
 mod drill;
+mod reasons;
 mod status;
 
 use crate::support::running_cib::running;

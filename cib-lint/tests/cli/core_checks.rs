@@ -166,9 +166,7 @@ fn formats_for_people_list_what_passed() {
         assert!(text.contains("add corosync.conf"), "{text}");
     }
     let page = sandbox.run(&["--format", "html", "cib.crm"]).stdout;
-    let (_, areas) = page
-        .split_once("Passed without a warning or error")
-        .unwrap();
+    let (_, areas) = page.split_once("Rules without findings").unwrap();
     assert!(areas.contains(">location<") && !areas.contains(">corosync<"));
 }
 
@@ -234,7 +232,7 @@ fn rule_that_gives_up_says_so() {
     let sandbox = cluster(&text);
     let skipped = json(&sandbox, &["cib.crm"])["not_checked"].clone();
     assert_eq!(values(&skipped, "cause"), ["rule"]);
-    assert_eq!(values(&skipped, "help"), ["add `--drill`"]);
+    assert_eq!(values(&skipped, "help"), ["use `cib-lint --drill`"]);
     let skipped = json(&sandbox, &["--drill", "cib.crm"])["not_checked"].clone();
     assert!(values(&skipped, "cause").is_empty());
 }

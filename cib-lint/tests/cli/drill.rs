@@ -18,6 +18,7 @@ use cib_lint::{Config, Project, drill};
 use cib_model::SourceFile;
 use serde_json::Value;
 
+use crate::support::sandbox::Sandbox;
 const EXAMPLE: &str = "docs/examples/drill.xml";
 
 fn workspace() -> PathBuf {
@@ -99,22 +100,16 @@ fn tables_match_golden_file() {
 
 #[test]
 fn html_table_matches_text_output() {
-    let text = fs::read_to_string(workspace().join(EXAMPLE)).unwrap();
-    let reports = Project::load_each(
-        &[
-            SourceFile::new("cib.xml", text),
-            SourceFile::new("a", "totem {\n}\n"),
-        ],
-        &Config::standard(),
-        DrillReport::of_project,
-    );
-    assert!(reports[1].is_none());
-    let mut html = Vec::new();
-    drill::html(reports[0].as_ref().unwrap(), &mut html).unwrap();
-    let html = String::from_utf8(html).unwrap();
     let conf = tempfile::NamedTempFile::new().unwrap();
     fs::write(&conf, "totem {\n}\n").unwrap();
-    let output = one_line(&stdout(&run(&[EXAMPLE, conf.path().to_str().unwrap()])));
+    let files = [EXAMPLE, conf.path().to_str().unwrap()];
+    let output = one_line(&stdout(&run(&files)));
+
+    let files = [workspace().join(EXAMPLE), conf.path().to_owned()];
+    let [cib, conf] = files.each_ref().map(|path| path.to_str().unwrap());
+    let page = Sandbox::new(&[]).run(&["--format=html", cib, conf]).stdout;
+    let (_, html) = page.split_once("<b>Fire drill</b>").unwrap();
+    let (html, _) = html.split_once("</details>").unwrap();
     let mut texts = html.split('<').filter_map(|tag| tag.split_once('>'));
     assert!(texts.clone().count() > 30, "{html}");
     let missing = texts.find(|(_, text)| !output.contains(&one_line(text)));

@@ -6,6 +6,7 @@ mod counts;
 mod endings;
 mod exit_codes;
 mod formats;
+mod html_head;
 mod json;
 mod masks;
 mod permissions;

@@ -6,6 +6,7 @@
 )]
 
 mod browser;
+mod without_options;
 
 use std::fmt::Write as _;
 
@@ -170,7 +171,8 @@ fn every_internal_link_has_one_target() {
 #[test]
 fn single_line_document_gets_excerpt_per_finding() {
     let report = report(&[("cib.xml", &cluster(500, ""))]);
-    assert_eq!(report.matches("<mark class=\"warning\">web").count(), 500);
+    let (cards, _) = report.split_once("<section class=\"file\"").unwrap();
+    assert_eq!(cards.matches("<mark class=\"warning\">web").count(), 500);
     let findings = report.matches("<article class=\"finding").count();
     assert!(report.len() < 2000 * findings, "{}", report.len());
 }
@@ -189,7 +191,7 @@ fn includes_the_whole_source_only_if_small() {
 fn clean_report_states_no_problems() {
     let report = report(&[("cib.xml", "<constraints/>")]);
     assert!(!body(&report).contains("<article"), "{report}");
-    assert!(report.contains("<h1>No errors or warnings in cib.xml, but"));
+    assert!(report.contains("<h1><span id=\"outcome\">No errors or warnings in cib.xml, but"));
 }
 
 #[test]

@@ -7,16 +7,37 @@ use crate::value::{Scalar as _, Score};
 
 /// Returns the attribute that shows that the replica of a primitive on a node is out of date.
 pub fn broken_replication<'c>(cluster: &Cluster<'c>, id: &str, node: &str) -> Option<Setting<'c>> {
+    let mut states = replication_states(cluster, id, node)?;
+    states.find_map(|(setting, is_broken)| is_broken.then_some(setting))
+}
+
+/// Returns the attribute in which the agent of a primitive has recorded the state of its replica on a node, good or bad.
+pub fn recorded_replication<'c>(
+    cluster: &Cluster<'c>,
+    id: &str,
+    node: &str,
+) -> Option<Setting<'c>> {
+    let first = || Some(replication_states(cluster, id, node)?.next()?.0);
+    broken_replication(cluster, id, node).or_else(first)
+}
+
+/// Returns the attributes about a replica that are set, each with whether its value means that the replica is out of date.
+fn replication_states<'c>(
+    cluster: &Cluster<'c>,
+    id: &str,
+    node: &str,
+) -> Option<impl Iterator<Item = (Setting<'c>, bool)>> {
     let primitive = cluster.resolved(cluster.resource(id)?)?;
     let node = cluster.node(node)?;
     let text = |setting: Option<Setting<'c>>| setting.map_or("", |setting| setting.value.as_str());
 
-    for state in states(primitive.agent()?.as_str()) {
+    let states = states(primitive.agent()?.as_str());
+    Some(states.filter_map(move |state| {
         if state
             .unless
             .is_some_and(|name| cluster.parameter(primitive, name).is_some())
         {
-            continue;
+            return None;
         }
 
         let sid = text(cluster.parameter(primitive, "SID")).to_ascii_lowercase();
@@ -28,12 +49,9 @@ pub fn broken_replication<'c>(cluster: &Cluster<'c>, id: &str, node: &str) -> Op
             .replace("{site}", site);
         let setting = cluster
             .recorded_attribute(node, &name)
-            .or_else(|| cluster.private_option(&name));
-        if state.broken.contains(&text(setting)) {
-            return setting;
-        }
-    }
-    None
+            .or_else(|| cluster.private_option(&name))?;
+        Some((setting, state.broken.contains(&setting.value.as_str())))
+    }))
 }
 
 /// Returns the promotion score of a DRBD replica if it shows that the replica is disconnected or lacks current data, while

@@ -8,6 +8,8 @@ use super::{
 
 pub const ALL_RESOURCES_STOPPED: &str = cluster_options::all_resources_stopped::RULE.id;
 pub const FENCE_DELAYS_EQUAL: &str = fencing::timing::fence_delays_equal::RULE.id;
+pub const FENCE_DEVICE_WITHOUT_MONITOR: &str =
+    fencing::reliability::fence_device_without_monitor::RULE.id;
 pub const FENCE_RACE: &str = fencing::timing::fence_race::RULE.id;
 pub const FENCE_VIRSH_DEFAULT_DRIVER: &str =
     fencing::hypervisor_uris::fence_virsh_default_driver::RULE.id;
@@ -40,3 +42,4 @@ pub const RESOURCE_UNMANAGED: &str = primitives::resource_unmanaged::RULE.id;
 pub const SERVICE_WITHOUT_FAILOVER: &str = location::service_without_failover::RULE.id;
 pub const WATCHDOG_FENCING_WITHOUT_TIE_BREAKER: &str =
     quorum::watchdog_fencing_without_tie_breaker::RULE.id;
+pub const RESOURCE_WITHOUT_MONITOR: &str = primitives::resource_without_monitor::RULE.id;

@@ -47,7 +47,7 @@ pub(crate) fn simulator<'c>(cx: &mut Context<'c>, events: usize) -> Option<Arc<D
     if is_too_large(cx, events) {
         cx.skip_at_limit(
             "the cluster is too large to simulate failures by default",
-            "add `--drill`",
+            "use `cib-lint --drill`",
         );
         return None;
     }

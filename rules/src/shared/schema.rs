@@ -22,7 +22,7 @@ pub(crate) const REJECTED: &str = "Pacemaker rejects a configuration that does n
 
 /// The help text for a document that no schema accepts.
 pub(crate) const NO_SCHEMA_FITS_HELP: &str = "correct the configuration first: no schema accepts it, and \
-                                    `--schema pacemaker-3.9` shows the mistakes";
+                                    `cib-lint --schema pacemaker-3.9` shows the mistakes";
 
 /// Reports every violation for which `describe` returns a message and a help.
 pub(crate) fn report_problems<'c>(

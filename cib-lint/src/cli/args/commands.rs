@@ -31,7 +31,7 @@ Examples:
         override_usage = "cib-lint status [OPTIONS] [RESOURCE] PATH...\n       cib-lint status [OPTIONS] [RESOURCE] --live",
         after_help = "\
 Exit status:
-  0  everything that should run does
+  0  nothing has failed; services can be stopped on purpose, with those that depend on them
   1  something is down or has failed, or a node must be fenced
   2  usage error, or a file cannot be read or has no status section
 

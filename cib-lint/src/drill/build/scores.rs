@@ -41,6 +41,8 @@ pub struct NodeScores {
     /// The components of the score, each with its description, largest first. A component of 0 explains why another
     /// node is chosen.
     pub parts: Vec<(String, i32)>,
+    /// The largest component as a clause, if it keeps the resource off the node.
+    pub(in crate::drill) obstacle: Option<String>,
 }
 
 impl DrillReport {
@@ -208,6 +210,7 @@ fn node_scores(
         .iter()
         .filter(|it| it.node.as_ref() == Some(&node));
     let parts = score.parts.iter();
+    let decisive = score.parts.first().filter(|part| part.score <= 0);
     NodeScores {
         role: if played.loses(&node) {
             None
@@ -216,6 +219,7 @@ fn node_scores(
         },
         node,
         score: score.score,
+        obstacle: decisive.map(|part| redactor.message(part.as_obstacle())),
         parts: parts
             .map(|it| (redactor.message(&it.words), it.score))
             .collect(),

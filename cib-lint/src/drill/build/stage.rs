@@ -256,6 +256,7 @@ impl<'s, 'v, 'c> EventSimulator<'s, 'v, 'c> {
                 span: harm.span,
                 because: because(self.cluster, harm, harms).map(|it| redactor.message(&it)),
                 conditions: None,
+                is_passed_on: lost_primary(self.cluster, harm, harms).is_some(),
                 unset: match harm.cause {
                     Some(HarmCause::Unset(name)) if !harm.kind.is_outage() => Some(name),
                     _ => None,
@@ -271,12 +272,9 @@ impl<'s, 'v, 'c> EventSimulator<'s, 'v, 'c> {
 }
 
 /// Describes the cause of a harm as a clause that starts with "because". `all` are the harms of the same result.
-fn because(cluster: &Cluster<'_>, harm: &Harm<'_>, all: &[Harm<'_>]) -> Option<String> {
+fn because<'h>(cluster: &Cluster<'_>, harm: &Harm<'h>, all: &[Harm<'h>]) -> Option<String> {
     // A colocation that only passes on an outage is not the mistake, so the clause points to its other resource.
-    if let Some(HarmCause::Constraint(id)) = harm.cause
-        && harm.kind.is_outage()
-        && let Some(needed) = lost_primary(cluster, id, harm, all)
-    {
+    if let Some((id, needed)) = lost_primary(cluster, harm, all) {
         return Some(format!("because `{id}` requires {needed}"));
     }
 
@@ -291,13 +289,15 @@ fn because(cluster: &Cluster<'_>, harm: &Harm<'_>, all: &[Harm<'_>]) -> Option<S
     })
 }
 
-/// Returns the resource that the colocation `id` makes the subject of `harm` run with, if that has an outage too.
+/// Returns the colocation that causes an outage, and the resource that it requires, if that has an outage too.
 fn lost_primary<'h>(
     cluster: &Cluster<'_>,
-    id: &str,
-    harm: &Harm<'_>,
+    harm: &Harm<'h>,
     all: &[Harm<'h>],
-) -> Option<&'h str> {
+) -> Option<(&'h str, &'h str)> {
+    let Some(HarmCause::Constraint(id)) = harm.cause.filter(|_| harm.kind.is_outage()) else {
+        return None;
+    };
     let colocation = cluster.cib.colocations().find(|it| it.id() == id)?;
     let primary = cluster.resource(colocation.with_rsc.as_ref()?.as_str())?;
     let needed = cluster.primitives_within(primary);
@@ -305,7 +305,7 @@ fn lost_primary<'h>(
     let lost = all
         .iter()
         .find(|it| it.kind.is_outage() && is_needed(it.subject))?;
-    (!is_needed(harm.subject)).then_some(lost.subject)
+    (!is_needed(harm.subject)).then_some((id, lost.subject))
 }
 
 /// Converts an event of the model to a report entry without an outcome.

@@ -108,14 +108,11 @@ pub(super) fn rows(
 /// Explains why a service does not start, if the reason is the same on all nodes. Otherwise refers to `--why`.
 fn why_not_started(scores: &Scores) -> Line {
     let service = name(&scores.resource);
-    let mut reasons = scores.nodes.iter().map(|node| {
-        let decisive = node.parts.first().filter(|(_, score)| *score <= 0);
-        decisive.map(|(words, _)| words)
-    });
+    let mut reasons = scores.nodes.iter().map(|node| node.obstacle.as_ref());
     let first = reasons.next().flatten();
     let text = match first.filter(|_| reasons.all(|it| it == first)) {
         Some(reason) => format!("{service} does not start: {}", line(reason)),
-        None => format!("`--why {service}` shows why it does not start"),
+        None => format!("`cib-lint drill --why {service}` shows why it does not start"),
     };
     Line::new(text, Style::Normal)
 }
@@ -251,7 +248,7 @@ impl ServicesByNode<'_> {
                 &[text],
                 Style::Normal,
             );
-            let hint = "`--event start` or `--event now` lists the resources of each node";
+            let hint = "`cib-lint drill --event start` (or `now`) lists the resources of each node";
             rows.push(Row::remark(Line::new(hint, Style::Faint)));
             return rows;
         }

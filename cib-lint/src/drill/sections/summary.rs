@@ -104,12 +104,13 @@ fn effect_line(rows: &[&EventRow<'_>], kind: Kind) -> Line {
     }
 
     let place = match places.first() {
-        Some(place) if places.len() == 1 && kind.is_change() => *place,
+        Some(place) if places.len() == 1 && (kind.is_change() || kind == Kind::FencingCause) => {
+            *place
+        }
         _ => Place::Unnamed,
     };
     let noun = match kind {
         Kind::Fences | Kind::DeviceStops => "device",
-        Kind::FencingCause => "finding",
         Kind::GroupStays => "group",
         Kind::HealthyFenced => "node",
         _ => "resource",

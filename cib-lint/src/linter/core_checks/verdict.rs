@@ -16,7 +16,6 @@ mod scopes;
 
 use cib_model::cluster::{FencingVerdict, NodeFencing, NodeKind};
 use cib_model::secrets::Secrets;
-use cib_model::text::{quote_value, truncated_list};
 use cib_rules::internal::{earlier_failure_advice, ids, retest_advice};
 use serde::{Deserialize, Serialize};
 
@@ -24,8 +23,9 @@ pub(crate) use findings::FencingFindings;
 pub(in crate::linter) use judge::{Judge, failed_starts};
 
 use crate::report::core_outcome::CoreOutcome;
+use crate::text::phrases::as_clause;
 
-/// The maximum number of rules that a sentence names.
+/// The maximum number of rules that a sentence describes.
 const MAX_RULES: usize = 2;
 
 /// Whether the cluster can fence a node after it has failed.
@@ -155,6 +155,16 @@ impl NodeVerdict {
         }
     }
 
+    /// Returns the summary of the first rule that breaks or disputes the fencing, or the sentence for an earlier failure.
+    pub(crate) fn cause(&self) -> Option<&'static str> {
+        match self.rules.first() {
+            Some(id) => cib_rules::find(id).map(|rule| rule.summary),
+            None => self
+                .has_failed_earlier
+                .then_some("An earlier attempt to fence it has failed"),
+        }
+    }
+
     /// Returns whether the node is broken only because attempts to fence it have failed since it was lost.
     pub(crate) fn needs_retry(&self) -> bool {
         self.verdict == Fenceability::Broken && self.rules == [ids::NODE_UNCLEAN]
@@ -166,15 +176,14 @@ impl NodeVerdict {
     }
 }
 
-/// Lists the first few of these rules, each once.
-pub(crate) fn list_rules<'r>(rules: impl IntoIterator<Item = &'r &'static str>) -> String {
+/// Says what the first few of these rules have found, as clauses that can follow "because".
+pub(crate) fn describe_rules<'r>(rules: impl IntoIterator<Item = &'r &'static str>) -> String {
     let mut seen = std::collections::BTreeSet::new();
-    let distinct: Vec<_> = rules
-        .into_iter()
-        .filter(|rule| seen.insert(**rule))
+    let distinct = rules.into_iter().filter(|id| seen.insert(**id));
+    let clauses: Vec<_> = distinct
+        .filter_map(|id| cib_rules::find(id))
+        .take(MAX_RULES)
+        .map(|rule| as_clause(rule.summary))
         .collect();
-    truncated_list(
-        distinct.into_iter().map(|rule| quote_value(rule)),
-        MAX_RULES,
-    )
+    clauses.join(", and ")
 }

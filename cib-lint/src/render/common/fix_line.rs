@@ -7,6 +7,23 @@ use crate::report::hints::{FIX, UNSAFE_FIXES};
 
 /// Returns the title of the fix, and how to apply it. `None` if the finding has said all that the title does.
 pub(crate) fn fix_line(finding: &ReportedFinding) -> Option<String> {
+    describe(finding, |safety| match safety {
+        Safety::Safe => format!("--{FIX} applies this"),
+        Safety::Unsafe => format!("changes the cluster's behaviour; needs --{UNSAFE_FIXES}"),
+        Safety::Manual => format!("your decision; --{FIX} does not apply this"),
+    })
+}
+
+/// Like [`fix_line`], for a user who has no flags, and makes the change by hand.
+pub(crate) fn fix_line_without_flags(finding: &ReportedFinding) -> Option<String> {
+    describe(finding, |safety| match safety {
+        Safety::Safe => "the cluster behaves as before".to_owned(),
+        Safety::Unsafe => "changes the cluster's behaviour".to_owned(),
+        Safety::Manual => "your decision".to_owned(),
+    })
+}
+
+fn describe(finding: &ReportedFinding, remark: fn(Safety) -> String) -> Option<String> {
     let fix = finding.fix.as_ref()?;
     let has_command = finding
         .suggestion
@@ -16,13 +33,12 @@ pub(crate) fn fix_line(finding: &ReportedFinding) -> Option<String> {
         return None;
     }
 
-    let how = match fix.safety {
-        _ if finding.is_fix_unverified => "not verified".to_owned(),
-        Safety::Safe => format!("--{FIX} applies this"),
-        Safety::Unsafe => format!("changes the cluster's behaviour; needs --{UNSAFE_FIXES}"),
-        Safety::Manual => format!("your decision; --{FIX} does not apply this"),
+    let remark = if finding.is_fix_unverified {
+        "not verified".to_owned()
+    } else {
+        remark(fix.safety)
     };
-    Some(format!("{} ({how})", fix.title))
+    Some(format!("{} ({remark})", fix.title))
 }
 
 /// Returns whether a finding has advice, and quotes each name of this title there or in its message.

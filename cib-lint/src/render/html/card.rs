@@ -4,19 +4,25 @@ use cib_rules::Rule;
 use maud::{Html, html};
 
 use super::file::Files;
-use crate::render::common::fix_line::fix_line;
+use crate::linter::review::Review;
+use crate::render::common::fix_line::{fix_line, fix_line_without_flags};
 use crate::render::common::problems::Problem;
 use crate::text::html::inline_markup;
 use crate::text::sanitize::plain;
 
 /// Renders a problem with an excerpt of its source. `rank` is its position in the list.
-pub(super) fn card(problem: &Problem<'_>, rank: usize, files: &Files<'_>) -> Html {
+pub(super) fn card(review: &Review, problem: &Problem<'_>, rank: usize, files: &Files<'_>) -> Html {
     let finding = problem.first.finding;
     let file_index = problem.first.file;
     let severity = problem.severity.name();
     let rule = finding.rule;
     let line = finding.primary.start.line;
     let (heading, notes) = problem.by_consequence();
+    let fix = if review.lacks_options {
+        fix_line_without_flags(finding)
+    } else {
+        fix_line(finding)
+    };
     html! {
         article.finding.(severity) id={ "finding-" (rank) } data-severity=(severity) data-rule=(rule.id) {
             h3 { b { (severity) } " " span { (inline_markup(&heading)) } }
@@ -41,13 +47,16 @@ pub(super) fn card(problem: &Problem<'_>, rank: usize, files: &Files<'_>) -> Htm
                     @if !place.text.is_empty() { ": " (inline_markup(&place.text)) }
                 }
             }
-            @if let Some(fix) = fix_line(finding) {
+            @if let Some(fix) = fix {
                 p.place { "fix: " (inline_markup(&fix)) }
             }
             footer {
                 a href={ "#rule-" (rule.id) } { (rule.id) }
                 @if let Some(name) = files.distinct_name(file_index) { a href={ "#file-" (file_index) } { (name) } }
-                span { "line " (line) }
+                @let (start, end) = (finding.primary.start, finding.primary.end);
+                // The web page selects this range in its editor.
+                a.line href={ "#line-" (file_index) "-" (line.min(files.last_line(file_index))) } data-file=(files.name(file_index))
+                    data-range={ (line) ":" (start.column) "-" (end.line) ":" (end.column) } { "line " (line) }
                 details { summary { "Why" } p { (inline_markup(rule.why)) } }
             }
         }

@@ -3,7 +3,8 @@
 mod line;
 
 use std::borrow::Cow;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use std::iter::once;
 
 use cib_model::SourceFile;
 use cib_model::secrets::is_line_withheld;
@@ -52,7 +53,8 @@ impl<'r> Files<'r> {
             files: files.collect(),
         };
         for (at, file) in report.files.iter().enumerate() {
-            for place in file.findings().flat_map(|finding| &finding.related) {
+            let findings = file.findings();
+            for place in findings.flat_map(|it| once(&it.primary).chain(&it.related)) {
                 if let Some(file) = files
                     .file_index_of(place, at)
                     .and_then(|at| files.files.get_mut(at))
@@ -74,13 +76,19 @@ impl<'r> Files<'r> {
         files.position(|file| file.at != file_index && file.report.name == *name)
     }
 
+    pub(super) fn name(&self, file_index: usize) -> Cow<'r, str> {
+        let file = self.files.get(file_index);
+        file.map_or_default(|file| plain(&file.report.name))
+    }
+
+    /// Returns the number of the last line of a file. A finding at its very end can be on the line after that.
+    pub(super) fn last_line(&self, file_index: usize) -> u32 {
+        self.files.get(file_index).map_or(1, |file| file.last)
+    }
+
     /// Returns the name of a file, unless it is the only one.
     pub(super) fn distinct_name(&self, file_index: usize) -> Option<Cow<'r, str>> {
-        let file = self
-            .files
-            .get(file_index)
-            .filter(|_| self.files.len() > 1)?;
-        Some(plain(&file.report.name))
+        (self.files.len() > 1).then(|| self.name(file_index))
     }
 
     /// Renders the line of a finding with its context.
@@ -112,7 +120,8 @@ impl<'r> Files<'r> {
         let size: usize = self.files.iter().map(|file| file.source.text().len()).sum();
         html! {
             @for file in &self.files {
-                @let is_full = size <= MAX_FULL_BYTES && (file.report.has_findings() || !file.targets.is_empty());
+                @let is_full = size <= MAX_FULL_BYTES && !file.targets.is_empty();
+                @let marks = file.findings_by_line();
                 @let lines = file.shown_lines(is_full);
                 @let title = html! { b { (plain(&file.report.name)) } " " (counts(&totals[file.at])) };
                 section.file id={ "file-" (file.at) } {
@@ -121,7 +130,7 @@ impl<'r> Files<'r> {
                     } @else {
                         details.folded {
                             summary { (title) @if !is_full { " (only the lines that findings refer to)" } }
-                            div.source { pre { @for number in lines { (file.line(number).render(&[], true)) } } }
+                            div.source { pre { @for number in lines { (file.line(number).render(marks.get(&number).map_or(&[], Vec::as_slice), true)) } } }
                         }
                     }
                 }
@@ -142,6 +151,15 @@ impl<'r> File<'r> {
             last: (end.line - u32::from(end.column == 1)).max(1),
             targets: BTreeSet::new(),
         }
+    }
+
+    fn findings_by_line(&self) -> BTreeMap<u32, Vec<&'r ReportedFinding>> {
+        let mut by_line = BTreeMap::<_, Vec<_>>::new();
+        for finding in self.report.findings() {
+            let line = finding.primary.start.line.min(self.last);
+            by_line.entry(line).or_default().push(finding);
+        }
+        by_line
     }
 
     fn shown_lines(&self, is_full: bool) -> BTreeSet<u32> {

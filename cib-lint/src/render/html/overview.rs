@@ -7,7 +7,7 @@ use foldhash::{HashMap, HashSet};
 use maud::{Html, html};
 
 use super::card::advice;
-use super::{ClusterReports, HtmlOptions, counts, passed};
+use super::{ClusterReports, HtmlOptions, passed};
 use crate::drill;
 use crate::fencing::{self, Timeouts};
 use crate::linter::review::{ClusterResult, Review};
@@ -16,7 +16,8 @@ use crate::render::common::problems::{CAUSE, Problem};
 use crate::render::common::result_line::result_line;
 use crate::render::common::summary::{Totals, profile_notes, scope, suppressed_note};
 use crate::report::Report;
-use crate::report::core_status::Status;
+use crate::report::not_checked::{Cause, NotChecked};
+use crate::report::outcome::Outcome;
 use crate::show;
 use crate::status::{self, StatusReport};
 use crate::text::html::inline_markup;
@@ -49,7 +50,7 @@ pub(super) struct ClusterView<'r> {
 }
 
 /// Returns a view for each cluster that has reports.
-pub(super) fn clusters<'r>(options: &HtmlOptions<'r>) -> Vec<ClusterView<'r>> {
+pub(super) fn clusters<'r>(review: &Review, options: &HtmlOptions<'r>) -> Vec<ClusterView<'r>> {
     let mut views = Vec::new();
     for (file, reports) in options.clusters.iter().enumerate() {
         let Some(ClusterReports {
@@ -63,7 +64,9 @@ pub(super) fn clusters<'r>(options: &HtmlOptions<'r>) -> Vec<ClusterView<'r>> {
             continue;
         };
         let drill = drill.as_ref().filter(|_| options.shows_drills);
-        let (drill_parts, predicts_outage) = drill.map(drill::verdict_and_table).unzip();
+        let (drill_parts, predicts_outage) = drill
+            .map(|drill| drill::verdict_and_table(drill, review))
+            .unzip();
         views.push(ClusterView {
             file,
             name: fencing.cluster.as_deref(),
@@ -76,7 +79,7 @@ pub(super) fn clusters<'r>(options: &HtmlOptions<'r>) -> Vec<ClusterView<'r>> {
             fencing: fencing::verdict_and_picture(fencing, timeouts.as_ref()),
             drill: options
                 .shows_drills
-                .then(|| drill_parts.unwrap_or_else(not_simulated)),
+                .then(|| drill_parts.unwrap_or_else(|| not_simulated(review))),
             has_outage: status.as_ref().is_some_and(StatusReport::has_alarm)
                 || fencing.gaps().next().is_some()
                 || predicts_outage == Some(true),
@@ -87,31 +90,38 @@ pub(super) fn clusters<'r>(options: &HtmlOptions<'r>) -> Vec<ClusterView<'r>> {
 }
 
 /// Returns the verdict and the text that stand in for a drill.
-fn not_simulated() -> (Html, Html) {
+fn not_simulated(review: &Review) -> (Html, Html) {
     (
         html! { "not simulated" },
-        html! { p { "The configuration is too large or incomplete. Run " code { "cib-lint drill FILE" } "." } },
+        html! {
+            @if review.lacks_options {
+                p { "The configuration lacks its nodes, resources or constraints." }
+            } @else {
+                p { "The configuration is too large or incomplete. Run " code { "cib-lint drill FILE" } "." }
+            }
+        },
     )
 }
 
-/// Returns the verdict on the findings. It is no all-clear if another part of the report shows an outage.
-pub(super) fn verdict(review: &Review, totals: &Totals, clusters: &[ClusterView<'_>]) -> String {
-    let has_failed = review
-        .core_checks()
-        .iter()
-        .any(|result| result.outcome.status == Status::Failed);
-    if !totals.has_alarm()
-        && !has_failed
-        && review.is_complete()
-        && clusters.iter().any(|it| it.has_outage)
-    {
-        format!("A risk of outages in {}", scope(review))
-    } else {
-        result_line(review)
+/// Returns the line with which the command ends, and a sentence if that would hide an outage in another part of the report.
+pub(super) fn headline(
+    review: &Review,
+    clusters: &[ClusterView<'_>],
+) -> (String, Option<&'static str>) {
+    let line = result_line(review);
+    if review.stated_outcome() == Outcome::Failed || !clusters.iter().any(|it| it.has_outage) {
+        return (line, None);
     }
+    let has_alarm = |cluster: &ClusterView<'_>| matches!(cluster.status, Some((_, true)));
+    let risk = if clusters.iter().any(has_alarm) {
+        "Something is down or has failed."
+    } else {
+        "There is a risk of outages."
+    };
+    (format!("{}.", line.trim_end_matches('.')), Some(risk))
 }
 
-/// Renders the title, the name of the cluster, the number of findings, the author, the date, and the verdicts.
+/// Renders the title, the name of the cluster, the outcome, the author, the date, and the verdicts.
 pub(super) fn head(
     review: &Review,
     totals: &Totals,
@@ -124,8 +134,16 @@ pub(super) fn head(
         Some(_) if clusters.iter().any(|it| it.has_outage) => {
             Some("Services are at risk: see the results below.")
         }
-        Some(Severity::Warning) => Some("No errors were found. Review the warnings."),
+        Some(Severity::Warning) => {
+            Some("Review the warnings before you rely on this configuration.")
+        }
         Some(Severity::Info) | None => None,
+    };
+    let (line, risk) = headline(review, clusters);
+    let class = match review.stated_outcome() {
+        Outcome::Failed => Some("error"),
+        Outcome::Incomplete => Some("warning"),
+        Outcome::Passed | Outcome::Unknown => None,
     };
     html! {
         header.head {
@@ -134,11 +152,8 @@ pub(super) fn head(
                 @if let Some(cluster) = only.and_then(|it| it.name) {
                     span.cluster-name { "Cluster " (name(cluster)) } " "
                 }
-                @if !totals.has_alarm() {
-                    (verdict(review, totals, clusters))
-                } @else {
-                    (counts(totals)) " in " (scope(review))
-                }
+                span #outcome class=[class] { (inline_markup(&line)) }
+                @if let Some(risk) = risk { " " span.warning { (risk) } }
             }
             div.byline {
                 @if let Some(author) = options.author { p { "Author: " (plain(author)) } }
@@ -317,8 +332,17 @@ pub(super) fn coverage(review: &Review) -> Html {
             p { (report.rules.len()) " rules ran on " (scope(review)) ". No node, fence device or service was contacted." }
             (passed::areas(review))
             @for note in notes.chain(suppressed_note(review)) { p.place { (inline_markup(&note)) } }
-            @for entry in review.unreported() { p.place { (inline_markup(&entry.to_string())) } }
+            @for entry in review.unreported() { p.place { (inline_markup(&describe_gap(review, entry))) } }
             p.place { (TOOL.0) " " (TOOL.1) }
         }
     }
+}
+
+/// Describes what was not checked. The advice about an unknown agent or a status section needs the command.
+fn describe_gap(review: &Review, entry: &NotChecked) -> String {
+    let mut entry = entry.clone();
+    if review.lacks_options && matches!(entry.cause, Cause::Agent | Cause::Status) {
+        entry.help = None;
+    }
+    entry.to_string()
 }

@@ -2,12 +2,14 @@
 
 use std::collections::BTreeSet;
 
+use cib_rules::Area;
+use cib_rules::internal::ids;
 use cib_rules::reading::ALLOW_WITHOUT_EFFECT;
-use cib_rules::{Area, Severity};
 use maud::{Html, html};
 
 use crate::linter::review::Review;
 use crate::render::common::core_rows;
+use crate::report::ReportedFinding;
 use crate::report::core_status::Status;
 use crate::text::html::inline_markup;
 use crate::text::sanitize::plain;
@@ -62,7 +64,7 @@ pub(super) fn accepted(review: &Review) -> Html {
     }
 }
 
-/// Lists the areas in which the clusters have something to check, and no warning or error, not even an accepted one.
+/// Lists the areas in which the clusters have something to check, and no finding, not even an accepted one.
 pub(super) fn areas(review: &Review) -> Html {
     let mut areas = BTreeSet::<Area>::new();
     if review.is_complete() {
@@ -71,8 +73,9 @@ pub(super) fn areas(review: &Review) -> Html {
 
     // An allow is no part of the cluster.
     for finding in review.report.all_findings() {
-        if finding.original_severity > Severity::Info && finding.rule != ALLOW_WITHOUT_EFFECT {
+        if finding.rule != ALLOW_WITHOUT_EFFECT {
             areas.remove(&finding.rule.area);
+            areas.retain(|area| Some(*area) != expected_area(finding));
         }
     }
 
@@ -88,7 +91,7 @@ pub(super) fn areas(review: &Review) -> Html {
         @if !areas.is_empty() {
             div.drill {
                 table.labelled {
-                    caption { "Passed without a warning or error" }
+                    caption { "Rules without findings" }
                     @for area in areas {
                         tr {
                             th scope="row" { (area.name()) }
@@ -98,5 +101,22 @@ pub(super) fn areas(review: &Review) -> Html {
                 }
             }
         }
+    }
+}
+
+/// Returns the area in which a reader expects a finding about a constraint or an operation, whichever its rule has.
+fn expected_area(finding: &ReportedFinding) -> Option<Area> {
+    let monitor_rules = [
+        ids::RESOURCE_WITHOUT_MONITOR,
+        ids::FENCE_DEVICE_WITHOUT_MONITOR,
+    ];
+    match finding.subject.kind {
+        "rsc_location" => Some(Area::Location),
+        "rsc_colocation" => Some(Area::Colocation),
+        "rsc_order" => Some(Area::Ordering),
+        "op" => Some(Area::Operations),
+        _ => monitor_rules
+            .contains(&finding.rule.id)
+            .then_some(Area::Operations),
     }
 }

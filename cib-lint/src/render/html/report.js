@@ -34,7 +34,7 @@ function reveal() {
       at.open = true;
     }
   }
-  target?.scrollIntoView();
+  target?.scrollIntoView({ block: target.dataset.line ? "center" : "start" });
 }
 
 // The style sheet does the same without a script, but only in browsers that know `::details-content`.

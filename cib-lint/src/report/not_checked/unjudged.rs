@@ -126,7 +126,7 @@ pub(crate) fn plug_order(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked
         "the nodes have GLib 2.60 or later, unlike Enterprise Linux 8: otherwise, the node name can override the `plug` of {}",
         list(&names)
     );
-    let help = "use `--platform`, or move the plug into `pcmk_host_map`";
+    let help = "use `cib-lint --platform`, or move the plug into `pcmk_host_map`";
     Some(entry(file, cluster, Cause::Assumed, message, help).about(Topic::Fencing))
 }
 
@@ -145,7 +145,7 @@ pub(crate) fn sbd_devices(file: &str, cluster: &Cluster<'_>) -> Option<NotChecke
         "`fence_sbd` reads `SBD_DEVICE`, as in fence-agents 4.17 and on SLES 16: otherwise, {} cannot fence without `devices`",
         list(&names)
     );
-    let help = "set `devices`, or check with `--installed-agents` on a node";
+    let help = "set `devices`, or check with `cib-lint --installed-agents` on a node";
     Some(entry(file, cluster, Cause::Assumed, message, help).about(Topic::Fencing))
 }
 

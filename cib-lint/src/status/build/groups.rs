@@ -1,21 +1,32 @@
 //! Groups diagnoses into trees, each with a root cause and its consequences.
 
 use cib_model::internal::StableSort as _;
+use cib_model::text::quote_value;
 use foldhash::HashMap;
 
 use crate::status::causes::Subject;
 use crate::status::diagnosis::Diagnosis;
+use crate::status::snapshot::Snapshot;
 use crate::status::{Cause, State};
 
 /// Returns each root cause followed by its consequences, alarms first. With `services`, keeps only the chains that lead
 /// to them.
 pub(super) fn by_root_cause<'v>(
+    snapshot: &Snapshot<'_>,
     mut diagnoses: Vec<Diagnosis<'v>>,
     services: Option<&[usize]>,
 ) -> Vec<Vec<Diagnosis<'v>>> {
     // An alarm must come first to be the root of a cause that it shares.
     diagnoses.stable_sort_by_key(|it| !it.is_alarm);
-    let parents = parents(&mut diagnoses);
+    let (parents, shares_cause) = parents(&diagnoses);
+    for index in (0..diagnoses.len()).filter(|it| shares_cause[*it]) {
+        let parent = parents[index].map(|parent| &diagnoses[parent].subject);
+        if let Some(&Subject::Service(service)) = parent {
+            let other = quote_value(snapshot.services[service].id());
+            diagnoses[index].explanation.message = format!("for the same reason as {other}");
+        }
+    }
+
     let mut is_kept = vec![services.is_none(); diagnoses.len()];
     for (index, diagnosis) in diagnoses.iter().enumerate() {
         if matches!(diagnosis.subject, Subject::Service(service) if services.is_some_and(|it| it.contains(&service)))
@@ -32,6 +43,11 @@ pub(super) fn by_root_cause<'v>(
         parents[index]
             .map_or(&mut roots, |it| &mut children[it])
             .push(index);
+    }
+
+    // A service with the same cause belongs directly below the one that states it.
+    for children in &mut children {
+        children.stable_sort_by_key(|child| !shares_cause[*child]);
     }
 
     let groups = roots.into_iter().map(|root| {
@@ -54,8 +70,8 @@ pub(super) fn by_root_cause<'v>(
     groups
 }
 
-/// Returns the index of the diagnosis that each one follows from. The result has no cycles.
-fn parents(diagnoses: &mut [Diagnosis<'_>]) -> Vec<Option<usize>> {
+/// Returns the index of the diagnosis that each one follows from, without cycles, and whether it only has the same cause.
+fn parents(diagnoses: &[Diagnosis<'_>]) -> (Vec<Option<usize>>, Vec<bool>) {
     let mut main = HashMap::default();
     for (index, diagnosis) in diagnoses.iter().enumerate() {
         // A notice explains no other problem.
@@ -68,11 +84,12 @@ fn parents(diagnoses: &mut [Diagnosis<'_>]) -> Vec<Option<usize>> {
     }
 
     let mut parents = vec![None; diagnoses.len()];
+    let mut shares_cause = vec![false; diagnoses.len()];
     // For each diagnosis, one that is closer to the root of its tree.
     let mut above: Vec<_> = (0..diagnoses.len()).collect();
     let mut first_with_cause = HashMap::default();
-    for (index, diagnosis) in diagnoses.iter_mut().enumerate() {
-        let explanation = &mut diagnosis.explanation;
+    for (index, diagnosis) in diagnoses.iter().enumerate() {
+        let explanation = &diagnosis.explanation;
         let origin = explanation
             .origin
             .as_ref()
@@ -94,12 +111,10 @@ fn parents(diagnoses: &mut [Diagnosis<'_>]) -> Vec<Option<usize>> {
 
         if root != index {
             (parents[index], above[index]) = (Some(parent), root);
-            if origin.is_none() {
-                "for the same reason".clone_into(&mut explanation.message);
-            }
+            shares_cause[index] = origin.is_none();
         }
     }
-    parents
+    (parents, shares_cause)
 }
 
 /// Makes the consequences of a state that an administrator has asked for as harmless as that state.

@@ -15,7 +15,7 @@ use crate::status::snapshot::Service;
 
 impl<'v> Investigator<'_, 'v> {
     /// Returns the nodes of a kind that can run a service, each with the obstacle that the status section shows.
-    fn obstacles(&self, service: &Service<'v>) -> Vec<(&'v str, Option<Obstacle<'v>>)> {
+    pub(super) fn obstacles(&self, service: &Service<'v>) -> Vec<(&'v str, Option<Obstacle<'v>>)> {
         let snapshot = self.snapshot;
         let is_bundled = snapshot.cluster.outermost(service.resource).kind() == "bundle";
         let own_node = snapshot.cluster.node(service.id());
@@ -187,7 +187,8 @@ impl<'v> Investigator<'_, 'v> {
                 !other.resource.is(service.resource) && !self.snapshot.runs(other)
             });
             origin = origin.or(stopped);
-            let explained = part.map(|it| Obstacle::Scheduler(it.words.clone(), it.span));
+            let explained =
+                part.map(|it| Obstacle::Scheduler(it.as_obstacle().to_owned(), it.span));
             obstacles.extend(evident.or(explained).map(|it| (node, it)));
         }
 

@@ -3,16 +3,19 @@
 use cib_model::cib::{Attr, Location};
 use cib_model::cluster::ActiveInstance;
 use cib_model::internal::ScoreOwner;
-use cib_model::text::quote_value;
+use cib_model::text::{quote_value, truncated_list};
 use cib_model::value::{Role, Scalar as _, Score};
 
 use super::nodes::Obstacle;
 use super::{Explanation, Investigator};
-use crate::conditions::is_manual;
+use crate::conditions::{is_manual, out_of_sync, outdating_constraint, replica_state};
 use crate::status::Cause;
 use crate::status::remedy::Remedy;
 use crate::status::snapshot::Service;
 use crate::status::wording::{names, outdated_peer};
+
+/// The maximum number of replicas whose state a message gives.
+const MAX_STATES: usize = 3;
 
 impl<'v> Investigator<'_, 'v> {
     /// Explains why no instance of the service with this index is promoted.
@@ -53,8 +56,104 @@ impl<'v> Investigator<'_, 'v> {
             .or_else(|| self.missing_ticket(service, true))
             .or_else(dependency)
             .or_else(|| self.banned_from_promotion(service))
-            .or_else(|| self.without_score(service))
-            .unwrap_or_else(|| self.unpromoted_by_scheduler(service))
+            .unwrap_or_else(|| {
+                let explanation = self
+                    .without_score(service)
+                    .unwrap_or_else(|| self.unpromoted_by_scheduler(service));
+                self.with_replicas(service, explanation)
+            })
+    }
+
+    /// Adds the state of the replicas to an explanation, and the absent nodes that may have current data.
+    fn with_replicas(
+        &self,
+        service: &Service<'v>,
+        mut explanation: Explanation<'v>,
+    ) -> Explanation<'v> {
+        if !matches!(explanation.cause, Cause::PromotionScore | Cause::Constraint) {
+            return explanation;
+        }
+
+        let absence = self.absent_primaries(service);
+        if let Some(texts) = self.outdated_replicas(service) {
+            (explanation.summary, explanation.message) = texts;
+            if let Some(absence) = absence {
+                explanation.summary = format!("{}, and {}", absence.summary, explanation.summary);
+                explanation.message = format!("{}, and {}", absence.message, explanation.message);
+                explanation.remedy = absence.remedy.or(explanation.remedy);
+            }
+        } else if explanation.cause == Cause::PromotionScore {
+            // A running replica may be the former primary, so an absent node is a fact, but not the cause.
+            let states = self.snapshot.working(service).filter_map(|instance| {
+                let state = replica_state(self.snapshot.cluster, service.id(), instance.node)?;
+                Some(format!("{state} on {}", quote_value(instance.node)))
+            });
+            let states: Vec<_> = states.collect();
+            if !states.is_empty() {
+                let states = truncated_list(states.iter(), MAX_STATES);
+                explanation.message = format!("{}; it has recorded {states}", explanation.message);
+            }
+            if let Some(absence) = absence {
+                explanation.message = format!("{}; {}", explanation.message, absence.message);
+            }
+        }
+        explanation
+    }
+
+    /// Describes the nodes that are offline or in standby, and whose data is not known to be outdated.
+    fn absent_primaries(&self, service: &Service<'v>) -> Option<Explanation<'v>> {
+        let cluster = self.snapshot.cluster;
+        let mut absent = Vec::new();
+        for (node, obstacle) in self.obstacles(service) {
+            if out_of_sync(cluster, service.id(), node).is_some()
+                || outdating_constraint(cluster, service.id(), node).is_some()
+            {
+                continue;
+            }
+            match obstacle {
+                Some(obstacle @ (Obstacle::Offline | Obstacle::Standby(_))) => {
+                    absent.push((node, obstacle));
+                }
+                // The primary may be the instance that has failed, which has a diagnosis of its own.
+                Some(Obstacle::Failure) => return None,
+                _ => {}
+            }
+        }
+        self.combine(service, absent)
+    }
+
+    /// Returns a summary and a message if DRBD or the agent has recorded that no running replica has current data.
+    fn outdated_replicas(&self, service: &Service<'v>) -> Option<(String, String)> {
+        let cluster = self.snapshot.cluster;
+        let nodes: Vec<_> = self.snapshot.working(service).map(|it| it.node).collect();
+        let (id, listed) = (quote_value(service.id()), names(&nodes));
+
+        let constraints = nodes
+            .iter()
+            .map(|node| outdating_constraint(cluster, service.id(), node));
+        if let Some(constraints) = constraints.collect::<Option<Vec<_>>>() {
+            let (source, _) = self.locations_source(constraints.get(..1)?);
+            return Some((
+                format!("the data of {id} on {listed} is outdated"),
+                format!(
+                    "DRBD has marked the data on {listed} as outdated, with a constraint that must stay until a resync removes it{source}"
+                ),
+            ));
+        }
+
+        let (mut summaries, mut messages) = (Vec::new(), Vec::new());
+        for node in nodes {
+            let state = out_of_sync(cluster, service.id(), node)?;
+            let node = quote_value(node);
+            summaries.push(format!("the replica of {id} on {node} is {state}"));
+            messages.push(format!("the replica on {node} is {state}"));
+        }
+        let summary = match &summaries[..] {
+            [] => return None,
+            [only] => only.clone(),
+            _ => format!("no running replica of {id} is in sync"),
+        };
+        Some((summary, truncated_list(messages.iter(), MAX_STATES)))
     }
 
     /// Returns why the forecast is unreliable, if it promotes a running clone whose agent has set no score.
@@ -196,7 +295,7 @@ impl<'v> Investigator<'_, 'v> {
                 .filter(|it| it.score <= 0)?;
             Some((
                 instance.node,
-                Obstacle::Scheduler(part.words.clone(), part.span),
+                Obstacle::Scheduler(part.as_obstacle().to_owned(), part.span),
             ))
         });
         let constraint = self.snapshot.drbd_constraint(service);

@@ -190,7 +190,7 @@ fn first_line_and_nagios_skip_a_node_that_is_no_candidate() {
 #[test]
 fn standby_does_not_hide_a_constraint() {
     let cib = serving("location never db -inf: n2", "standby=on");
-    let line = "All 3 services are running, but cannot fail over: n2 is in standby, and even without that, ";
+    let line = "All 3 services are running, but cannot fail over: n2 is in standby, and even with every node available, ";
     let stdout = run(&cib, &["status"]).stdout;
     assert!(stdout.starts_with(line), "{stdout}");
 }

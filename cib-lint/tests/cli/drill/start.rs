@@ -33,7 +33,7 @@ fn refers_to_why_if_reasons_differ_by_node() {
         |at| format!(r#"<rsc_location id="l{at}" rsc="api" node="n{at}" score="-INFINITY"/>"#);
     let explanation = normalized_output(&cluster(SERVICE, &(ban(1) + &ban(2))), &[]);
     assert!(
-        explanation.contains("`--why api` shows why it does not start"),
+        explanation.contains("`cib-lint drill --why api` shows why it does not start"),
         "{explanation}"
     );
     assert!(!normalized_output(&cluster(SERVICE, &ban(1)), &[]).contains("does not start"));

@@ -40,7 +40,10 @@ fn corosync_page_has_only_its_own_safety_step() {
         let page = Sandbox::new(&[]).run(&["explain", rule]).stdout;
         let page = page.split_whitespace().collect::<Vec<_>>().join(" ");
         assert_eq!(page.contains("the whole cluster"), needs_stop, "{page}");
-        assert!(page.contains("docs/reference/fencing.md"), "{page}");
+        assert!(
+            page.contains("docs/reference/changing-settings.md"),
+            "{page}"
+        );
     }
 }
 

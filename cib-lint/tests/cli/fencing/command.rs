@@ -172,7 +172,9 @@ fn no_op_level_fails_and_hides_next_level() {
     let (code, shown_text, works) = shown("off", "monitor");
     assert_eq!((code, &works[..]), (1, &[Some(true), Some(false)][..]));
     assert!(
-        shown_text.contains("CANNOT BE FENCED because of fence-action-stops-nothing"),
+        shown_text.contains(
+            "CANNOT BE FENCED because a fence device's action does not keep its target off"
+        ),
         "{shown_text}"
     );
 

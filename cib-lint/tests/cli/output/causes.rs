@@ -173,17 +173,20 @@ fn ban_in_script_is_info() {
 #[test]
 fn html_gives_no_all_clear_above_outage() {
     let sandbox = healthy_with(BAN);
-    for (selected, verdict) in [
-        ("location-left-by-move", "Services are at risk"),
-        ("xml-syntax", "A risk of outages"),
+    for (selected, outcome, verdict) in [
+        ("location-left-by-move", ">Failed: ", "Services are at risk"),
+        (
+            "xml-syntax",
+            ">No errors or warnings in ",
+            "There is a risk of outages.</span></h1>",
+        ),
     ] {
         let page = report(&sandbox, "html", &["--select", selected]);
-        assert!(page.contains(verdict), "{page}");
-        assert!(
-            !page.contains("No errors") && !page.contains("No problems"),
-            "{page}"
-        );
+        assert!(page.contains(outcome) && page.contains(verdict), "{page}");
     }
+
+    let page = report(&healthy_with(""), "html", &["--select", "xml-syntax"]);
+    assert!(!page.contains("risk of outages"), "{page}");
 }
 
 #[test]

@@ -89,7 +89,9 @@ fn outage_by_drbd_constraint_warns_against_removing_it() {
         &services,
         &[("n1", "standby=on"), ("n2", "sbd db master-db=5")],
     );
-    assert_says(&run(&cib, &[]), 1, "DRBD has marked its peer as outdated");
+    let result = run(&cib, &[]);
+    assert_says(&result, 1, "DRBD has marked the data on n2 as outdated");
+    assert_says(&result, 1, "must stay until a resync removes it");
 }
 
 #[test]

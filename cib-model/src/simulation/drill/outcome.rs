@@ -294,6 +294,15 @@ pub struct ScorePart<'v> {
     pub(super) setting: Option<&'static str>,
     /// The span of the constraint at the end of the chain of colocations, unless that is a positive colocation.
     pub(super) origin: Option<Span>,
+    /// The description of a negative part as a clause, if `words` only names a constraint.
+    pub(super) clause: Option<String>,
+}
+
+impl ScorePart<'_> {
+    /// Describes a part that keeps the resource off a node, such as ``the constraint `ban` does not allow it``.
+    pub fn as_obstacle(&self) -> &str {
+        self.clause.as_ref().unwrap_or(&self.words)
+    }
 }
 
 impl<'v> NotKnown<'v> {

@@ -160,7 +160,7 @@ fn describe(
             format!(
                 "{subject} works only before corosync {until}, and the cluster's release is not known"
             ),
-            format!("set `--corosync-version`; with corosync 3, {help}"),
+            format!("name the release with `cib-lint --corosync-version`; with corosync 3, {help}"),
         )),
     }
 }

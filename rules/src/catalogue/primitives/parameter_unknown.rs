@@ -279,7 +279,7 @@ fn add_help_and_fix<'v, 'c>(
         let known = newest_package_of_agent(&unknown.agent.name).unwrap_or("the known versions");
         format!(
             "remove {quoted} unless your agent is newer than {known} (check with \
-             `--installed-agents`); {}",
+             `cib-lint --installed-agents` on a node); {}",
             valid_names.help_for(unknown.agent)
         )
     });

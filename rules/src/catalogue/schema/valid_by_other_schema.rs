@@ -78,7 +78,9 @@ fn check(cx: &mut Context<'_>) {
     );
     let finding = Finding::new(Subject::new("document", ""), place, message);
     let Some(named) = named.filter(|_| !judgement.is_asked) else {
-        cx.report(finding.help(format!("check the configuration with `--schema {other}`")));
+        cx.report(finding.help(format!(
+            "check the configuration with `cib-lint --schema {other}`"
+        )));
         return;
     };
 

@@ -83,8 +83,20 @@ impl<'v> ReasonFormatter<'_, 'v> {
                 )
             }
         };
+        let clause = match reason.cause {
+            Cause::Location(_) if is_own && reason.score < Score::ZERO => {
+                Some(format!("{words} does not allow it"))
+            }
+            Cause::Attribute(_, setter) if is_own && reason.score < Score::ZERO => Some(format!(
+                "the constraint `{}` does not allow it, because `{}` does not run there",
+                names.first().copied().unwrap_or_default(),
+                self.name(setter)
+            )),
+            _ => None,
+        };
         ScorePart {
             words,
+            clause,
             score: reason.score.number(),
             span,
             through: self.first_colocated_resource(reason),

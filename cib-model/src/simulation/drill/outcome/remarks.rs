@@ -18,6 +18,7 @@ pub(in crate::simulation::drill) fn remark<'v>(
         span,
         setting: None,
         origin: None,
+        clause: None,
         through: follows,
         follows,
     }

@@ -77,12 +77,10 @@ pub(crate) const TRAITS: Traits = Traits {
     other_severities: &[Severity::Warning],
     fact: Some(Fact::Clause("fencing works unless a hypervisor fails")),
     needs_working_devices: true,
+    // Not every cluster can have a second level.
+    is_often_accepted: true,
     ..Traits::NOT_CORE
 };
-
-/// Explains how to accept the finding. Unlike a comment, an `[[allow]]` entry is the same for every kind of input.
-const ACCEPT_HELP: &str = "; to accept the risk instead, add an `[[allow]]` entry to cib-lint.toml with \
-    `rule = \"fence-shared-hypervisor\"`, `subject = \"*\"` and your `reason`";
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
@@ -134,12 +132,6 @@ fn check(cx: &mut Context<'_>) {
     let host = hosts.remove(blocking.unwrap_or(0));
     let mut finding = finding(cx, &host, &hosts).affects(affected);
     finding.severity = blocking.map(|_| Severity::Warning);
-    // A warning fails the run, and not every cluster can have a second level.
-    if blocking.is_some()
-        && let Some(help) = &mut finding.help
-    {
-        help.push_str(ACCEPT_HELP);
-    }
     cx.report(finding.classified_as(CoreCheck::Fencing, FencingEffect::None));
 }
 
