@@ -20,7 +20,7 @@ module=${CARGO_TARGET_DIR:-target}/$target/${profile/#dev/debug}/cib_lint_page.w
 # The page extends the styles and script of the HTML report.
 report=cib-lint/src/render/html
 style=$(cat "$report/report.css" page/src/page.css)
-script=$(cat "$report/report.js" page/src/page.js)
+script=$(cat "$report/report.js" page/src/{linter,editor,result,page}.js)
 
 # The Content Security Policy forbids all network access. Each hash covers the text of one inline style or script
 # element.

@@ -4,6 +4,7 @@
 #   page/test.sh [PAGE [CIB-LINT]]        else target/cib-lint.html and target/debug/cib-lint
 #
 # Needs chromium, and Node.js 26 with npm. The first run installs Playwright into target/page-tools.
+# With FIREFOX=/usr/bin/firefox-esr, it uses that browser instead.
 set -euo pipefail
 page=${1:+$(realpath -- "$1")}
 program=${2:+$(realpath -- "$2")}
@@ -11,7 +12,7 @@ cd -- "$(dirname -- "${BASH_SOURCE[0]}")/.."
 page=${page:-target/cib-lint.html}
 program=${program:-target/debug/cib-lint}
 
-for tool in chromium node npm; do
+for tool in "${FIREFOX:-chromium}" node npm; do
     if ! command -v "$tool" >/dev/null; then
         echo "NOT CHECKED: the page in a browser (needs $tool)" >&2
         [[ ${CIB_REQUIRE_REAL_TOOLS:-} != 1 ]]
@@ -30,7 +31,11 @@ mkdir -p "$scratch/report/node1"
 cp tests/fixtures/shown/cib.xml tests/fixtures/article/corosync.conf "$scratch/report/node1"
 touch "$scratch/report/node1/RUNNING"
 tar -C "$scratch" -czf "$scratch/report.tar.gz" report
-CHROMIUM=$(command -v chromium) PLAYWRIGHT=$tools/node_modules/playwright-core/index.mjs \
+mkdir "$scratch"/{warnings,outage}
+cp docs/examples/{cluster/cib.xml,lab/corosync.conf} "$scratch/warnings"
+cp docs/examples/drill.xml "$scratch/outage/cib.xml"
+sed 's/name: node/name: web/' docs/examples/sbd/corosync.conf >"$scratch/outage/corosync.conf"
+CHROMIUM=$(command -v chromium || true) PLAYWRIGHT=$tools/node_modules/playwright-core/index.mjs \
     node page/test.mjs "$page" "$program" "$scratch" \
     docs/examples/{cib,fencing,drill,needs,status}.xml docs/examples/crm.txt \
     tests/fixtures/shown/{cib-2013.xml,crm-4.4.1-cib.txt,pcs-0.11.7.txt,pcs-0.12.3.txt} \

@@ -3,19 +3,22 @@
 use std::io;
 
 use cib_lint::compare::{self, DiffReport};
-use cib_lint::drill::{self, DrillReport};
+use cib_lint::drill::DrillReport;
 use cib_lint::fencing::{FencingReport, Timeouts};
+use cib_lint::input::UniqueFile;
+use cib_lint::render::ClusterReports;
 use cib_lint::status::{StatusOptions, StatusReport};
-use cib_lint::{Area, Config, Linter, input, render};
+use cib_lint::{Area, Config, Linter, Review, input, render};
 use cib_lint::{Project, show::Overview};
 use cib_model::SourceFile;
+use cib_model::input::FileKind;
 use cib_model::value::DateTime;
 use serde::Serialize;
 
 #[derive(Serialize)]
-struct Answer {
+struct Answer<'c> {
     /// Notes about the input, such as unreadable files and which files were selected.
-    notes: Vec<String>,
+    notes: &'c [String],
     /// The lint report, or `None` if there is nothing to check.
     report: Option<Report>,
 }
@@ -35,6 +38,7 @@ struct Comparison {
 
 #[derive(Serialize)]
 struct Diff {
+    summary: String,
     text: String,
     markdown: String,
 }
@@ -48,6 +52,14 @@ pub(crate) fn compare(
     const WIDTH: usize = 90;
     let (old, new) = (input::read(old), input::read(new));
     let mut notes = [old.notes, new.notes].concat();
+    let has_corosync = |sources: &[SourceFile]| {
+        sources
+            .iter()
+            .any(|source| FileKind::of(source) == Some(FileKind::Corosync))
+    };
+    if has_corosync(&old.sources) != has_corosync(&new.sources) {
+        notes.push("corosync.conf is not compared, because only one side has it: open it before you press Compare".to_owned());
+    }
     let is_complete = !old
         .not_checked
         .iter()
@@ -55,32 +67,54 @@ pub(crate) fn compare(
         .any(|it| it.cause.is_unread());
     let mut config = Config::default();
     config.now = Some(now);
+    config.lacks_options = true;
     let report = DiffReport::new(&old.sources, &new.sources, &Linter::new(config));
     let report = report.map_err(|error| notes.push(error.to_string())).ok();
     let unread = report.iter().flat_map(|it| &it.not_checked);
     notes.extend(unread.map(ToString::to_string));
     let diff = report.filter(|_| is_complete).map(|report| Diff {
+        summary: report.summary(),
         text: text(|out| compare::text(&report, false, WIDTH, out)),
         markdown: text(|out| compare::markdown(&report, out)),
     });
     json(&Comparison { notes, diff })
 }
 
-/// Lints the files. Returns the decoded sources and the JSON response.
-pub(crate) fn about(files: Vec<(String, Vec<u8>)>, now: DateTime) -> (Vec<SourceFile>, Vec<u8>) {
-    let input::Inputs {
-        sources,
-        notes,
-        not_checked,
-        ..
-    } = input::read(files);
-    let report = (!sources.is_empty()).then(|| {
+/// Returns a JSON array with the [kind](UniqueFile) of each file, or `null`.
+pub(crate) fn kinds(files: Vec<(String, Vec<u8>)>) -> Vec<u8> {
+    let files = files.into_iter();
+    let kinds: Vec<_> = files
+        .map(|(name, bytes)| UniqueFile::of(&name, bytes))
+        .collect();
+    json(&kinds)
+}
+
+/// The files of a cluster with their findings.
+pub(crate) struct Checked {
+    sources: Vec<SourceFile>,
+    notes: Vec<String>,
+    config: Config,
+    review: Review,
+    clusters: Vec<Option<ClusterReports>>,
+    has_drills: bool,
+}
+
+impl Checked {
+    /// Lints the files. The slower drills are left to [`add_drills`](Self::add_drills).
+    pub(crate) fn new(files: Vec<(String, Vec<u8>)>, now: DateTime) -> Self {
+        let input::Inputs {
+            sources,
+            notes,
+            not_checked,
+            ..
+        } = input::read(files);
         let mut config = saved_cib_config();
         config.now = Some(now);
         let mut review = Linter::new(config.clone()).review(&sources);
         review.not_checked.splice(..0, not_checked);
+
         let mut clusters = Project::load_each(&sources, &config, |project| {
-            let mut reports = render::ClusterReports::new(FencingReport::of_project(project)?);
+            let mut reports = ClusterReports::new(FencingReport::of_project(project)?);
             reports.overview = Some(Overview::of(project));
             reports.timeouts = Some(Timeouts::new(
                 project.cluster,
@@ -97,29 +131,48 @@ pub(crate) fn about(files: Vec<(String, Vec<u8>)>, now: DateTime) -> (Vec<Source
                 reports.status = status;
             }
         }
-        let mut options = render::HtmlOptions::default();
-        options.clusters = &clusters;
-        options.is_body_only = true;
-        Report {
-            html: text(|out| render::html_review(&review, &sources, &options, out)),
-            markdown: text(|out| render::markdown_review(&review, out)),
+        Self {
+            sources,
+            notes,
+            config,
+            review,
+            clusters,
+            has_drills: false,
         }
-    });
-    let answer = json(&Answer { notes, report });
-    (sources, answer)
-}
+    }
 
-/// Simulates failures, and returns a JSON array with an HTML report or `null` for each file.
-pub(crate) fn drills(sources: &[SourceFile]) -> Vec<u8> {
-    let drills =
-        Project::load_each(sources, &saved_cib_config(), DrillReport::of_project).into_iter();
-    let drills = drills.map(|it| it.map(|report| text(|out| drill::html(&report, out))));
-    json(&drills.collect::<Vec<_>>())
+    /// Simulates the failures in each cluster.
+    pub(crate) fn add_drills(&mut self) {
+        let drills = Project::load_each(&self.sources, &self.config, DrillReport::of_project);
+        for (reports, drill) in self.clusters.iter_mut().zip(drills) {
+            if let Some(reports) = reports {
+                reports.drill = drill;
+            }
+        }
+        self.has_drills = true;
+    }
+
+    /// Returns the JSON response.
+    pub(crate) fn answer(&self) -> Vec<u8> {
+        let mut options = render::HtmlOptions::default();
+        options.clusters = &self.clusters;
+        options.shows_drills = self.has_drills;
+        options.is_body_only = true;
+        let report = (!self.sources.is_empty()).then(|| Report {
+            html: text(|out| render::html_review(&self.review, &self.sources, &options, out)),
+            markdown: text(|out| render::markdown_review(&self.review, out)),
+        });
+        json(&Answer {
+            notes: &self.notes,
+            report,
+        })
+    }
 }
 
 /// Returns the default settings without the status rules, as the command has them without `--live`: a saved status is out of date.
 fn saved_cib_config() -> Config {
     let mut config = Config::default();
+    config.lacks_options = true;
     config.rules.retain(|rule| rule.area != Area::Status);
     config
 }

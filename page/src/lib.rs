@@ -2,7 +2,8 @@
 //! memory.
 //!
 //! For each file, the page writes the name and content to the buffer from [`room`], and calls [`add`]. It then calls
-//! [`check`] and reads the [`answer`]. Finally it calls the slower [`drill`], and reads a second answer.
+//! [`kinds`], [`compare`] or [`check`], and reads the [`answer`]. After a check, it calls the slower [`drill`], and reads a
+//! second answer.
 
 #![expect(
     unsafe_code,
@@ -13,7 +14,7 @@ mod answer;
 
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-use cib_model::SourceFile;
+use answer::Checked;
 use cib_model::value::DateTime;
 
 /// The input buffer, which the page writes to. It reads the response from `ANSWER`.
@@ -21,8 +22,8 @@ static ROOM: Mutex<Vec<u8>> = Mutex::new(Vec::new());
 static ANSWER: Mutex<Vec<u8>> = Mutex::new(Vec::new());
 /// The name and content of each file that was added.
 static FILES: Mutex<Vec<(String, Vec<u8>)>> = Mutex::new(Vec::new());
-/// The sources from the last check, kept for the failure simulation.
-static SOURCES: Mutex<Vec<SourceFile>> = Mutex::new(Vec::new());
+/// The result of the last check, kept for the failure simulation.
+static CHECKED: Mutex<Option<Checked>> = Mutex::new(None);
 
 fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
@@ -51,9 +52,7 @@ pub extern "C" fn check(now: f64) -> usize {
     let files = std::mem::take(&mut *locked(&FILES));
     #[expect(clippy::cast_possible_truncation, reason = "it is a time of today")]
     let now = DateTime::from_epoch_seconds(now as i64);
-    let (sources, answer) = answer::about(files, now);
-    *locked(&SOURCES) = sources;
-    keep(answer)
+    keep(locked(&CHECKED).insert(Checked::new(files, now)).answer())
 }
 
 /// Compares the first `old_count` added files with the others, and returns the length of the JSON response.
@@ -66,10 +65,20 @@ pub extern "C" fn compare(old_count: usize, now: f64) -> usize {
     keep(answer::compare(old, new, now))
 }
 
-/// Simulates failures for the files of the last check, and returns the length of the JSON response.
+/// Adds the simulated failures to the last check, and returns the length of the JSON response.
 #[unsafe(no_mangle)]
 pub extern "C" fn drill() -> usize {
-    keep(answer::drills(&locked(&SOURCES)))
+    let Some(mut checked) = locked(&CHECKED).take() else {
+        return 0;
+    };
+    checked.add_drills();
+    keep(checked.answer())
+}
+
+/// Detects the kinds of the added files, and returns the length of the JSON response.
+#[unsafe(no_mangle)]
+pub extern "C" fn kinds() -> usize {
+    keep(answer::kinds(std::mem::take(&mut *locked(&FILES))))
 }
 
 fn keep(answer: Vec<u8>) -> usize {

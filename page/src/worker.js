@@ -1,5 +1,5 @@
 // Runs the linter in a web worker, so that the page stays responsive. The first message is the compiled module, and
-// later ones have the files to check or compare.
+// later ones have a task and its files.
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
 let linter;
@@ -26,18 +26,22 @@ addEventListener("message", ({ data }) => {
   if (data.module) {
     linter = new WebAssembly.Instance(data.module).exports;
     // Warm up: browsers compile each function on first use, which would slow down the first real check.
-    data.exercise.forEach(add);
-    linter.check(0);
+    if (data.exercise) {
+      add(data.exercise);
+      linter.check(0);
+    }
     return;
   }
-  if (data.oldFiles) {
-    data.oldFiles.forEach(add);
-    data.files.forEach(add);
-    postMessage(answer(linter.compare(data.oldFiles.length, Date.now() / 1000)));
-    return;
-  }
+  const now = Date.now() / 1000;
+  data.oldFiles?.forEach(add);
   data.files.forEach(add);
-  postMessage(answer(linter.check(Date.now() / 1000)));
-  // The simulation is slower, so it is sent separately after the report.
-  postMessage(answer(linter.drill()));
+  if (data.task === "kinds") {
+    postMessage(answer(linter.kinds()));
+  } else if (data.task === "compare") {
+    postMessage(answer(linter.compare(data.oldFiles.length, now)));
+  } else {
+    postMessage(answer(linter.check(now)));
+    // The simulation is slower, so the report is sent again when it has that too.
+    postMessage(answer(linter.drill()));
+  }
 });
