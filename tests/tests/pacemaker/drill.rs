@@ -1,6 +1,6 @@
 //! Compares the drill with `crm_simulate`: the placement and the actions after a cluster starts, and after each failure.
 //!
-//! `docs/reference/accuracy.md` has the figures, and [`known`] the cases that differ.
+//! `tests/accuracy.md` has the figures, and [`known`] the cases that differ.
 //!
 //! Each run tests a few random clusters, and real ones if a corpus is given. `CIB_FULL=1` tests 5,000, and `CIB_SEED`
 //! selects different ones. Each difference names its cluster: `CIB_CLUSTERS=29,100-150` runs only those, to reproduce
