@@ -22,7 +22,10 @@ const FORMATS: [PlanFormat; 3] = [PlanFormat::Patch, PlanFormat::Pcs, PlanFormat
 /// Prepares to run the script of a plan on a file.
 fn script(plan: &str, file: &CibFile) -> Invocation {
     let test = env::current_exe().unwrap();
-    let programs = test.ancestors().nth(2).unwrap().display();
+    // How deep a test program lies in the target folder depends on the release of cargo.
+    let mut folders = test.ancestors();
+    let programs = folders.find(|folder| folder.join("cib-lint").is_file());
+    let programs = programs.unwrap().display();
     Invocation::new("unshare")
         .args(["--net", "sh", "-c", plan, "plan"])
         .env("PATH", format!("{programs}:{SEARCH_PATH}"))
