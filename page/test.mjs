@@ -99,7 +99,7 @@ async function sameOutcome(...files) {
 }
 
 async function closeAll() {
-  while ((await tabNames()).length > 1 || (await heading.textContent()).startsWith("Find mistakes") === false) {
+  while ((await tabNames()).length > 1 || !(await tab.locator(".welcome").count())) {
     await tab.locator("#tabs .close").first().click();
   }
 }
@@ -348,7 +348,7 @@ assert.equal(await findings.count(), all);
 console.log("a keyboard is enough");
 
 await tab.setViewportSize({ width: 400, height: 800 });
-assert.equal(await tab.evaluate(() => document.documentElement.scrollWidth), 400);
+assert.ok(await tab.locator("html").evaluate((root) => root.scrollWidth === root.clientWidth));
 await drills();
 const picture = await tab.locator(".fencing svg").first().boundingBox();
 assert.ok(picture.x + picture.width <= 400);

@@ -4,7 +4,8 @@
 #   page/test.sh [PAGE [CIB-LINT]]        else target/cib-lint.html and target/debug/cib-lint
 #
 # Needs chromium, and Node.js 26 with npm. The first run installs Playwright into target/page-tools.
-# With FIREFOX=/usr/bin/firefox-esr, it uses that browser instead.
+# With FIREFOX=/usr/bin/firefox-esr, it uses that browser instead. Firefox ESR 153 needs an older Playwright, such as
+# 1.62: set PLAYWRIGHT to the path of its index.mjs.
 set -euo pipefail
 page=${1:+$(realpath -- "$1")}
 program=${2:+$(realpath -- "$2")}
@@ -35,7 +36,7 @@ mkdir "$scratch"/{warnings,outage}
 cp docs/examples/{cluster/cib.xml,lab/corosync.conf} "$scratch/warnings"
 cp docs/examples/drill.xml "$scratch/outage/cib.xml"
 sed 's/name: node/name: web/' docs/examples/sbd/corosync.conf >"$scratch/outage/corosync.conf"
-CHROMIUM=$(command -v chromium || true) PLAYWRIGHT=$tools/node_modules/playwright-core/index.mjs \
+CHROMIUM=$(command -v chromium || true) PLAYWRIGHT=${PLAYWRIGHT:-$tools/node_modules/playwright-core/index.mjs} \
     node page/test.mjs "$page" "$program" "$scratch" \
     docs/examples/{cib,fencing,drill,needs,status}.xml docs/examples/crm.txt \
     tests/fixtures/shown/{cib-2013.xml,crm-4.4.1-cib.txt,pcs-0.11.7.txt,pcs-0.12.3.txt} \

@@ -15,7 +15,8 @@ screenshot() {
         --window-size="$size" --screenshot="$PWD/$name.png" "file://$scratch/$name.html" 2>/dev/null
 }
 
-$program --exit-zero --quiet --title 'Audit of the web shop' --author 'Example Ltd' -o "$scratch/report.html" fencing.xml
+# The example has an error, so the exit status is 1.
+$program --quiet --title 'Audit of the web shop' --author 'Example Ltd' -o "$scratch/report.html" fencing.xml || [[ $? = 1 ]]
 screenshot report 820,625
 $program status --exit-zero --history -o "$scratch/incident.html" ../../cib-lint/tests/status/report.tar.bz2
 screenshot incident 1020,472

@@ -129,9 +129,10 @@ pub(super) fn head(
     options: &HtmlOptions<'_>,
 ) -> Html {
     let only = clusters.first().filter(|_| clusters.len() == 1);
+    let (line, risk) = headline(review, clusters);
     let advice = match totals.worst() {
         Some(Severity::Error) => Some("Fix the errors before you rely on this configuration."),
-        Some(_) if clusters.iter().any(|it| it.has_outage) => {
+        Some(_) if risk.is_none() && clusters.iter().any(|it| it.has_outage) => {
             Some("Services are at risk: see the results below.")
         }
         Some(Severity::Warning) => {
@@ -139,7 +140,6 @@ pub(super) fn head(
         }
         Some(Severity::Info) | None => None,
     };
-    let (line, risk) = headline(review, clusters);
     let class = match review.stated_outcome() {
         Outcome::Failed => Some("error"),
         Outcome::Incomplete => Some("warning"),
