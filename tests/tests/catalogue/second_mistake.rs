@@ -39,7 +39,6 @@ const QUOTE_CIRCUMSTANCES: &[&str] = &[
     "fence-plug-fixed",
     "fence-plug-invalid",
     "fence-plugs-differ",
-    "fence-shared-hypervisor",
     "fencing-disabled",
     "fencing-level-starts-copies",
     "host-map-ignored",
