@@ -9,6 +9,7 @@ mod placement;
 mod summary;
 mod verdict;
 
+#[cfg(feature = "cli")]
 pub(super) use verdict::blame;
 
 use super::effect::Severity;
