@@ -42,10 +42,12 @@ pub fn count(
 fn callgrind(valgrind: Invocation, counts: &Path) -> Invocation {
     let mut file = OsStr::new("--callgrind-out-file=").to_owned();
     file.push(counts);
-    // Do not count inside `malloc` and `free`. They sort and merge free blocks in batches, and whichever function calls
-    // them at that moment would seem to do the work. The last option must follow the others, which switch it off.
+    // Do not count inside the allocator. It merges free blocks in batches, and copies a buffer whenever that doubles, so
+    // whichever function calls it at that moment would seem to do the work. The last option must follow the others, which
+    // switch it off.
     let without_allocator = [
         "--toggle-collect=malloc",
+        "--toggle-collect=realloc",
         "--toggle-collect=free",
         "--collect-atstart=yes",
     ];
