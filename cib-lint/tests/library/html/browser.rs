@@ -106,16 +106,17 @@ fn browser_allows_only_own_styles_and_script() {
 
 #[test]
 #[ignore = "page: needs chromium"]
-fn picture_scrolls_on_a_narrow_screen() {
+fn picture_fits_a_narrow_screen() {
     if !require("the report in a browser", &[Tool::Chromium]) {
         return;
     }
     let measure = "<script>document.body.style.width = '400px';
         const frame = document.querySelector('.fencing');
-        document.title = [frame.offsetWidth < 400, frame.scrollWidth > 900, getComputedStyle(frame).overflowX];
+        document.title = [frame.offsetWidth < 400, frame.scrollWidth <= frame.offsetWidth,
+            getComputedStyle(document.querySelector('.fenced-nodes')).display];
         </script></body>";
     // The policy would block the script.
     let page = report(&[("cib.xml", &cluster(1, "\n"))]).replace("Content-Security-Policy", "");
     let dom = open(&page.replace("</body>", measure), "").stdout;
-    assert!(dom.contains("<title>true,true,auto</title>"), "{dom}");
+    assert!(dom.contains("<title>true,true,block</title>"), "{dom}");
 }
