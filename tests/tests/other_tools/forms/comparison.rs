@@ -74,6 +74,16 @@ impl<'a> Comparison<'a> {
         }
     }
 
+    /// Returns whether each verdict is the same as for the XML, or undecided.
+    pub(super) fn only_leaves_verdicts_open(&self) -> bool {
+        let (Some(expected), Some(found)) = (&self.of_xml.verdicts, &self.of_form.verdicts) else {
+            return false;
+        };
+        found.iter().all(|(node, verdict)| {
+            *verdict == Coverage::Undecided || expected.get(node) == Some(verdict)
+        })
+    }
+
     pub(super) fn has_same_drill(&self) -> bool {
         !self.form.has_nodes() || self.of_xml.drill == self.of_form.drill
     }

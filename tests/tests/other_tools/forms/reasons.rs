@@ -177,6 +177,32 @@ pub(super) const REASONS: &[Reason] = &[
         examples: &["watchdog-device-refused: Another id"],
     },
     Reason {
+        text: "the commands leave out the one that enables SBD, so the lint does not know whether its device works",
+        applies: |it| {
+            it.form == Form::PcsCommands
+                && it.new_findings().is_empty()
+                && it.only_leaves_verdicts_open()
+                && has(it, |node| {
+                    matches!(node.attribute("type"), Some("fence_sbd" | "external/sbd"))
+                })
+        },
+        loses_only: Some(&[]),
+        form: Form::PcsCommands,
+        examples: &["fence-race: SBD with a delay"],
+    },
+    Reason {
+        text: "pcs adds `provides=unfencing` to a new `fence_scsi` device",
+        applies: |it| {
+            it.form == Form::PcsCommands
+                && it.new_findings().is_empty()
+                && it.has_same_verdicts()
+                && has(it, |node| node.attribute("type") == Some("fence_scsi"))
+        },
+        loses_only: Some(&["fence-device-never-unfences"]),
+        form: Form::PcsCommands,
+        examples: &["shared-disk-not-fenced: The second level"],
+    },
+    Reason {
         text: "crm hides a password, and so its placeholder. The lint says that it did not check hidden passwords",
         applies: |it| {
             it.form == Form::CrmOutput
