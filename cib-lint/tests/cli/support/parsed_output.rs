@@ -196,8 +196,8 @@ fn parse_html(report: &str) -> Vec<ParsedFinding> {
         let (message, _) = message.split_once("</span>").unwrap();
         let message = message.replace("<code>", "").replace("</code>", "");
         assert!(!message.contains('<'), "{card}");
-        let (_, link) = card.split_once("<a class=\"line\"").unwrap();
-        let (_, line) = link.split_once(">line ").unwrap();
+        let (_, anchor) = card.split_once("<a class=\"line\"").unwrap();
+        let (_, line) = anchor.split_once(">line ").unwrap();
         let (line, _) = line.split_once('<').unwrap();
         parsed_finding(line, &attribute(card, "data-rule"), &unescape(&message))
     });
