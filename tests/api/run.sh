@@ -31,6 +31,7 @@ done
 cp tests/tests/catalogue/documented_calls.rs "$package/tests/"
 
 # Like a user's program, the package is outside the workspace, and enables only features that the documentation names.
+# It does not get our lock file either, so it builds with the newest compatible release of each dependency.
 cat >"$package/Cargo.toml" <<TOML
 [package]
 name = "released-programs"
@@ -53,7 +54,6 @@ cli = ["cib-gen/cli", "cib-lint/cli"]
 [profile.dev]
 debug = false
 TOML
-cp Cargo.lock "$package/"
 
 export CARGO_TARGET_DIR=$PWD/target/api
 cd "$package"

@@ -22,7 +22,7 @@ impl Clone for Scores {
 impl Scores {
     /// Creates a table with the same score for all nodes.
     pub(super) fn uniform(nodes: usize, score: Option<Score>) -> Self {
-        Self(smallvec::from_elem(score, nodes))
+        Self(SmallVec::from_elem(score, nodes))
     }
 
     /// Adds to the score of a node. Does nothing if the node has no score.
