@@ -187,7 +187,7 @@ pub use crate::text::source::renamed;
 pub use crate::text::spaces::special_space_in_toml;
 pub use crate::text::suggest::suggest_name;
 pub use crate::value::placeholder::{is_description, is_omission, is_stand_in, is_unknown};
-pub use crate::xml::declaration::declared_value;
+pub use crate::xml::declaration::{ambiguous_character, declared_value};
 pub use crate::xml::recovery::without_surrounding_text;
 pub use crate::xml::root::has_cib_marks;
 pub use crate::xml::unloadable::unloadable_syntax;

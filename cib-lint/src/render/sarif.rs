@@ -10,7 +10,7 @@ mod uri;
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 
-use cib_model::SourceFile;
+use cib_model::{SourceFile, Span};
 use cib_rules::{Rule, Severity};
 use fix::SarifFix;
 use invocation::Invocation;
@@ -157,9 +157,14 @@ struct Region {
     start_column: u32,
     end_line: u32,
     end_column: u32,
-    byte_offset: u32,
-    byte_length: u32,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    byte_offset: Option<u32>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    byte_length: Option<u32>,
 }
+
+/// The names of the files whose bytes differ from their text in UTF-8, so that a span is no byte range in them.
+struct ConvertedFiles<'a>(Vec<&'a str>);
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -173,6 +178,7 @@ impl<'a> Run<'a> {
     fn new(review: &'a Review, sources: &[SourceFile]) -> Self {
         let report = &review.report;
         let mut problems = causes(report).into_iter().peekable();
+        let converted = ConvertedFiles::new(&report.files, sources);
         let mut by_name = BTreeMap::new();
         let mut results = Vec::new();
         for (at, file) in report.files.iter().enumerate() {
@@ -196,7 +202,13 @@ impl<'a> Run<'a> {
                     .rules
                     .iter()
                     .position(|rule| rule.id == finding.rule.id);
-                results.push(SarifResult::new(file, &problem, index, fingerprints));
+                results.push(SarifResult::new(
+                    file,
+                    &converted,
+                    &problem,
+                    index,
+                    fingerprints,
+                ));
             }
         }
 
@@ -255,13 +267,14 @@ impl Descriptor {
 impl<'a> SarifResult<'a> {
     fn new(
         file: &'a FileReport,
+        converted: &ConvertedFiles<'_>,
         problem: &Problem<'a>,
         rule_index: Option<usize>,
         partial_fingerprints: BTreeMap<&'static str, String>,
     ) -> Self {
         let finding = problem.first.finding;
         let help = finding.help.as_deref();
-        let mut location = SarifLocation::new(file, &finding.primary);
+        let mut location = SarifLocation::new(file, converted, &finding.primary);
         location.logical_locations.push(LogicalLocation {
             name: &finding.subject.id,
             fully_qualified_name: finding.subject.to_string(),
@@ -273,7 +286,7 @@ impl<'a> SarifResult<'a> {
             .zip(1..)
             .map(|(related, id)| SarifLocation {
                 id: Some(id),
-                ..SarifLocation::new(file, related)
+                ..SarifLocation::new(file, converted, related)
             });
         // Code hosts show only the message, and it alone can suggest an unsafe step.
         let mut text = problem.text("\n");
@@ -288,7 +301,7 @@ impl<'a> SarifResult<'a> {
             locations: [location],
             related_locations: related.collect(),
             partial_fingerprints,
-            fixes: SarifFix::of(file, finding),
+            fixes: SarifFix::of(file, converted, finding),
             properties: help.map(|help| ResultProperties { help }),
         }
     }
@@ -302,28 +315,36 @@ impl ArtifactLocation {
     }
 }
 
-impl Region {
-    fn new(location: &Location) -> Self {
-        Self {
+impl<'a> ConvertedFiles<'a> {
+    fn new(files: &'a [FileReport], sources: &[SourceFile]) -> Self {
+        let converted = files.iter().zip(sources).filter(|(_, source)| {
+            let text = source.text();
+            !text.is_ascii() && source.encode(text).as_deref() != Ok(text.as_bytes())
+        });
+        Self(converted.map(|(file, _)| &*file.name).collect())
+    }
+
+    fn region(&self, name: &str, location: &Location) -> Region {
+        let span = (!self.0.contains(&name)).then_some(location.span);
+        Region {
             start_line: location.start.line,
             start_column: location.start.column,
             end_line: location.end.line,
             end_column: location.end.column,
-            byte_offset: location.span.start(),
-            byte_length: location.span.len(),
+            byte_offset: span.map(Span::start),
+            byte_length: span.map(Span::len),
         }
     }
 }
 
 impl SarifLocation<'_> {
-    fn new(file: &FileReport, location: &Location) -> Self {
+    fn new(file: &FileReport, converted: &ConvertedFiles<'_>, location: &Location) -> Self {
+        let name = location.elsewhere.as_ref().unwrap_or(&file.name);
         Self {
             id: None,
             physical_location: PhysicalLocation {
-                artifact_location: ArtifactLocation::new(
-                    location.elsewhere.as_ref().unwrap_or(&file.name),
-                ),
-                region: Region::new(location),
+                artifact_location: ArtifactLocation::new(name),
+                region: converted.region(name, location),
             },
             logical_locations: Vec::new(),
             message: Some(&*location.text)

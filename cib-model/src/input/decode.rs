@@ -80,7 +80,7 @@ pub enum SourceError {
         position: Position,
     },
     /// The file contains NUL characters, as programs, images and UTF-16 without a byte order mark do.
-    #[error("is a binary file")]
+    #[error("is a binary file: it has NUL bytes; if it is UTF-16 text, save it as UTF-8")]
     Binary,
     /// The file is an archive (tar, ZIP or 7z), possibly compressed.
     #[error("is an archive of several files; unpack it and name the files of one cluster")]

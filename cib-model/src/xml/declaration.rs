@@ -52,10 +52,36 @@ pub(super) fn encoding_problem(source: &SourceFile) -> Option<(EncodingProblem, 
     Some((problem, Span::from_range(&range)))
 }
 
-/// Returns whether libxml2 may support a label through iconv, such as `CP850` or `UTF_8`, but not `UFT-8`.
+/// Returns whether libxml2 may support a label through iconv, such as `CP850` or `UTF_8`, but not `UFT-8` or `ISO-8895-1`.
 fn is_code_page(label: &str) -> bool {
-    const FAMILIES: [&str; 6] = ["CP", "IBM", "ISO", "KOI", "MAC", "UTF"];
+    const FAMILIES: [&str; 9] = [
+        "CP", "IBM", "ISO2022", "ISO646", "ISO8859", "ISOIR", "KOI", "MAC", "UTF",
+    ];
+    let label = label.replace(['-', '_'], "");
     FAMILIES.iter().any(|family| label.starts_with(family))
+}
+
+/// Returns the span of the first character that libxml2 decodes as another one.
+///
+/// `encoding_rs` follows the web browsers. They read ISO-8859-1, -9 and -11 as the Windows code pages that have letters
+/// for the bytes 0x80 to 0x9F, and the yen sign and overline of Shift JIS as `\` and `~`.
+pub fn ambiguous_character(source: &SourceFile) -> Option<Span> {
+    let encoding = source.encoding()?;
+    let text = source.text();
+    let label = text[declared_value(text, "encoding")?].to_ascii_uppercase();
+    if label.contains("WINDOWS") || label.contains("CP") || label.starts_with("MS") {
+        return None;
+    }
+
+    let (at, found) = if encoding.0 == encoding_rs::SHIFT_JIS {
+        text.match_indices(['\\', '~']).next()?
+    } else if encoding.name().starts_with("windows-") {
+        let mut letters = text.match_indices(|c: char| !c.is_ascii());
+        letters.find(|(_, letter)| matches!(*encoding.encode(letter), [0x80..=0x9f]))?
+    } else {
+        return None;
+    };
+    Some(Span::from_range(&(at..at + found.len())))
 }
 
 /// Returns the range of a value in the XML declaration. `key` is `version` or `encoding`.

@@ -3,7 +3,7 @@
 use cib_rules::Safety;
 use serde::Serialize;
 
-use super::{ArtifactLocation, Message, Region, message};
+use super::{ArtifactLocation, ConvertedFiles, Message, Region, message};
 use crate::report::{FileReport, ReportedFinding};
 
 #[derive(Serialize)]
@@ -42,12 +42,16 @@ struct FixProperties {
 
 impl<'a> SarifFix<'a> {
     /// Returns the fix of a finding if an editor may apply it: it contains no secret, and needs no manual decision.
-    pub(super) fn of(file: &FileReport, finding: &'a ReportedFinding) -> Vec<Self> {
+    pub(super) fn of(
+        file: &FileReport,
+        converted: &ConvertedFiles<'_>,
+        finding: &'a ReportedFinding,
+    ) -> Vec<Self> {
         let fix = finding.fix.iter();
         let fix = fix.filter(|fix| fix.safety != Safety::Manual);
         let fixes = fix.map(|fix| {
             let replacements = fix.shown_edits().map(|(place, text)| Replacement {
-                deleted_region: Region::new(place),
+                deleted_region: converted.region(&file.name, place),
                 inserted_content: Content { text },
             });
             let change = ArtifactChange {

@@ -203,6 +203,31 @@ fn xml_with_invalid_bytes_never_passes() {
 }
 
 #[test]
+fn misspelt_label_is_unknown_even_for_ascii_text() {
+    let text = format!("<?xml version='1.0' encoding='ISO-8895-1'?>{}", healthy());
+    let result = Sandbox::new(&[]).feed(&["-"], text.as_bytes());
+    assert_says(&result, 1, "declares an unknown encoding");
+}
+
+#[test]
+fn sarif_has_byte_offsets_only_where_they_are_right() {
+    for (label, letter, has_offsets) in [
+        ("ISO-8859-1", &b"\xf6"[..], false),
+        ("ISO-8859-1", b"o", true),
+        ("UTF-8", "\u{f6}".as_bytes(), true),
+    ] {
+        let text = format!(
+            "<?xml version='1.0' encoding='{label}'?><!-- @ -->{}",
+            crate::BROKEN
+        );
+        let sandbox = Sandbox::new(&[("cib.xml", &replaced(&text, "@", letter))]);
+        let report = sandbox.run(&["--format=sarif", "cib.xml"]).stdout;
+        assert!(report.contains("startLine"), "{report}");
+        assert_eq!(report.contains("byteOffset"), has_offsets, "{label}");
+    }
+}
+
+#[test]
 fn wrong_declaration_is_a_syntax_error() {
     let cib = healthy().replace("host1", "h\u{f6}st");
     for (label, words) in [
@@ -218,7 +243,7 @@ fn wrong_declaration_is_a_syntax_error() {
         assert_says(&plan, 2, words);
     }
 
-    for label in ["US-ASCII", "CP850", "ISO-2022-KR"] {
+    for label in ["US-ASCII", "CP850", "ISO-2022-KR", "ISO8859_1"] {
         let text = format!("<?xml version='1.0' encoding='{label}'?>{}", healthy());
         let result = Sandbox::new(&[]).feed(&["-"], text.as_bytes());
         assert_eq!(result.code, 0, "{label}: {}", result.stdout);

@@ -143,7 +143,7 @@ fn non_configuration_exits_2_and_names_expected_input() {
     assert_refused(b"\xef\xbb\xbf", "is empty");
     assert_refused(
         b"\x7fELF\0\0",
-        "is a binary file (expected: the XML of a CIB",
+        "is a binary file: it has NUL bytes; if it is UTF-16 text, save it as UTF-8 (expected: the XML of a CIB",
     );
     assert_refused(
         b"7z\xbc\xaf\x27\x1c",
