@@ -3,6 +3,8 @@
 pub(crate) mod context;
 pub(crate) mod ids;
 pub(crate) mod membership;
+#[cfg(feature = "cli")]
+pub(crate) mod overwritten;
 pub(crate) mod release;
 pub(crate) mod schema;
 mod shape;

@@ -19,7 +19,7 @@ use cib_model::{SourceFile, Version};
 pub use findings::LintMessage;
 pub use force::ForcedIds;
 #[cfg(feature = "cli")]
-pub(crate) use force::STATUS_MISSING;
+pub(crate) use force::{BASE_DIFFERS, STATUS_MISSING};
 use output::Inputs;
 #[cfg(feature = "cli")]
 pub(crate) use warnings::DELETES_CONFIGURATION;
@@ -110,10 +110,11 @@ pub(crate) fn generate_for_running_votes(
         _ => OptionSets::Any,
     };
     let mut generated = draft(spec, context, options.now, sets)?;
-    if !options.format.replaces_configuration() {
-        let notes = &mut generated.plan.notes;
-        notes.retain(|note| !matches!(note, Note::ActionPending { .. }));
-    }
+    generated.plan.notes.retain(|note| match note {
+        Note::ActionPending { .. } => options.format.replaces_configuration(),
+        Note::StatusMissing => options.format == Format::Xml,
+        _ => true,
+    });
 
     let mut reviewed = review(
         generated,
@@ -195,6 +196,7 @@ fn review(
     let result = new_nodes::result_once_joined(&generated, context)?;
     let findings = findings::relevant_findings(
         &result,
+        spec,
         &generated.plan,
         &related,
         comparison.as_ref(),
@@ -245,12 +247,12 @@ fn review(
         inputs: Inputs {
             base: context.base.cloned(),
             format,
-            warning: None,
+            warnings: Vec::new(),
         },
     })
 }
 
-/// Compares the base with the result. The printed document differs from it only if no state can be lost.
+/// Compares the base with the result.
 fn review_merge(
     base: &SourceFile,
     related: &[SourceFile],

@@ -61,6 +61,8 @@ pub struct Spec {
     pub(crate) adopt: bool,
     /// Whether a merge removes stale devices that cib-gen created.
     pub(crate) prune: bool,
+    /// Whether the command built it from `--uri` or `--discover`, so that the user has no file to edit.
+    pub(crate) is_from_flags: bool,
 }
 
 /// The way in which the delays of an existing cluster decide a split. It takes the place of the defaults.
@@ -262,6 +264,7 @@ impl Spec {
             notes: Vec::new(),
             adopt: false,
             prune: false,
+            is_from_flags: false,
         }
     }
 

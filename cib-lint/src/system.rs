@@ -31,7 +31,9 @@ pub mod identity;
 #[cfg(feature = "cli")]
 pub mod manual;
 #[cfg(feature = "cli")]
-pub mod pipe_reader;
+pub mod output_stream;
+#[cfg(feature = "cli")]
+pub mod pipeline;
 #[cfg(feature = "cli")]
 pub mod privacy;
 #[cfg(feature = "live")]

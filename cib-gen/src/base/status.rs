@@ -1,26 +1,19 @@
 //! Finds what `cibadmin --replace` could lose, because it overwrites the status section too.
 
-use cib_model::cluster::{NodeKind, NodeStatus};
+use cib_model::cluster::NodeKind;
+#[cfg(feature = "cli")]
+use cib_model::cluster::NodeStatus;
 use cib_model::value::DateTime;
 use cib_model::{Cib, Cluster};
 
 use crate::diagnostic::note::Note;
 
-/// Whether the status section has, or can get, something that the nodes do not report again at once.
-///
-/// With an empty status, Pacemaker revokes all tickets, fences stopped nodes as unseen, and lacks a dampened attribute
-/// until its timer ends. (Tested on live clusters of 2.1.5 and 3.0.0.)
-pub(crate) fn has_state(cluster: &Cluster<'_>) -> bool {
+/// Whether a CIB has no status that a result could keep: it has no node states or tickets, and needs none.
+pub(crate) fn is_stateless(cluster: &Cluster<'_>) -> bool {
     let mut tickets = cluster.cib.status.iter().flat_map(|status| &status.tickets);
-
-    is_configured_for_state(cluster)
-        || tickets.any(|tickets| !tickets.states.is_empty())
-        || cluster.node_statuses().iter().any(has_node_state)
-        || may_start_migration(cluster)
-        || !cluster.unseen_members().is_empty()
-        || !cluster
-            .recorded_failures(DateTime::from_epoch_seconds(0))
-            .is_empty()
+    cluster.node_statuses().is_empty()
+        && tickets.all(|tickets| tickets.states.is_empty())
+        && !is_configured_for_state(cluster)
 }
 
 /// Whether the configuration uses tickets, shutdown locks or remote nodes.
@@ -34,21 +27,42 @@ pub(crate) fn is_configured_for_state(cluster: &Cluster<'_>) -> bool {
             .any(|node| node.kind != NodeKind::Member)
 }
 
-/// Describes a ticket, shutdown lock or remote node state of `target` that a base without node states would erase.
+/// Describes a state of `target` that the status of a base would overwrite, and that no node reports again.
+///
+/// With an empty status, Pacemaker revokes all tickets, and can fence stopped nodes as unseen. With the old history of a node
+/// that has left, it fences that node and restarts its services. (Tested on live clusters of 2.1.5.)
 #[cfg(feature = "cli")]
-pub(crate) fn erased_state(target: &Cluster<'_>, base: &Cib<'_>) -> Option<String> {
-    let kept = ticket_states(base);
-    let mut tickets = ticket_states(target.cib).into_iter();
-    if let Some((id, ..)) = tickets.find(|ticket| !kept.contains(ticket)) {
+pub(crate) fn overwritten_state(target: &Cluster<'_>, base: &Cluster<'_>) -> Option<String> {
+    let [current, saved] = [target.cib, base.cib].map(ticket_states);
+    let changed = current.iter().find(|ticket| !saved.contains(ticket));
+    let revoked = || saved.iter().find(|it| it.1 && !current.contains(it));
+    let [current_nodes, saved_nodes] = [target, base].map(Cluster::node_statuses);
+    // A CIB without node states does not run, and so can take any ticket.
+    if let Some((id, ..)) = changed.or_else(|| revoked().filter(|_| !current_nodes.is_empty())) {
         return Some(format!("the state of ticket `{id}`"));
     }
-    target.node_statuses().iter().find_map(|status| {
+
+    for status in &current_nodes {
         let name = status.name;
-        if has_shutdown_locks(status) {
+        let saved = saved_nodes.iter().find(|saved| saved.name == name);
+        let is_online = status.state.is_online();
+        let has_changed = saved.is_none_or(|saved| saved.state.is_online() != is_online);
+        if has_shutdown_locks(status) && !saved.is_some_and(has_shutdown_locks) {
             return Some(format!("the shutdown locks of `{name}`"));
+        } else if has_changed && is_remote(status) {
+            return Some(format!("the state of remote node `{name}`"));
+        } else if has_changed && is_online == Some(false) {
+            return Some(format!("the state of offline node `{name}`"));
         }
-        is_remote(status).then(|| format!("the state of remote node `{name}`"))
-    })
+    }
+
+    // After a restart, the cluster has no entry for a node that has stayed away.
+    let is_absent = |name| current_nodes.iter().all(|status| status.name != name);
+    let mut online = saved_nodes
+        .iter()
+        .filter(|it| it.state.is_online() == Some(true));
+    let absent = online.find(|status| !current_nodes.is_empty() && is_absent(status.name))?;
+    Some(format!("the state of offline node `{}`", absent.name))
 }
 
 /// Returns the id of each ticket, and whether it is granted and in standby.
@@ -88,27 +102,7 @@ pub(crate) fn note_pending_action(cluster: &Cluster<'_>) -> Option<Note> {
         })
 }
 
-/// Whether a live migration can begin before the document is applied.
-fn may_start_migration(cluster: &Cluster<'_>) -> bool {
-    !cluster.node_statuses().is_empty()
-        && cluster
-            .primitives()
-            .iter()
-            .any(|primitive| cluster.allows_migration(primitive))
-}
-
-fn has_node_state(status: &NodeStatus<'_>) -> bool {
-    let mut names = status
-        .transient_sets()
-        .flat_map(|set| &set.pairs)
-        .flat_map(|pair| &pair.name);
-    let has_attributes = names.any(|name| is_state(name.as_str()));
-    has_attributes
-        || has_shutdown_locks(status)
-        || is_remote(status)
-        || status.state.is_online() == Some(false)
-}
-
+#[cfg(feature = "cli")]
 fn has_shutdown_locks(status: &NodeStatus<'_>) -> bool {
     let mut histories = status
         .state
@@ -124,15 +118,10 @@ fn has_shutdown_locks(status: &NodeStatus<'_>) -> bool {
     })
 }
 
+#[cfg(feature = "cli")]
 fn is_remote(status: &NodeStatus<'_>) -> bool {
     let remote = status.state.remote_node.as_ref();
     remote.is_some_and(|remote| remote.get() == Ok(true))
-}
-
-/// Whether the loss of a transient attribute can affect services. That of most of Pacemaker's own cannot, such as
-/// `#feature-set`.
-fn is_state(attribute: &str) -> bool {
-    !attribute.starts_with('#') || attribute.starts_with("#health") || attribute == "#node-unfenced"
 }
 
 /// Whether a node is a member of the running cluster, or `None` if the status does not show it.

@@ -1,10 +1,11 @@
-//! Chooses the CIB version numbers so that `cibadmin` detects concurrent changes: it rejects a document older than the
-//! cluster's.
+//! Reads the version of a CIB, by which `cibadmin` detects concurrent changes: it rejects a document older than the cluster's.
 //!
 //! The cluster increments `epoch` on each configuration change and `num_updates` on each status change, and compares
-//! `admin_epoch`, `epoch` and `num_updates` in this order. A document without state that is based on N.M.K therefore gets
-//! N.M.(K+10000). It tolerates 10,000 status updates, but is rejected (exit status 103) after a configuration change,
-//! N.(M+1).0. A higher epoch would silently overwrite that change. (Tested with Pacemaker 2.1.5, offline and live.)
+//! `admin_epoch`, `epoch` and `num_updates` in this order. A result keeps the version of its base, so the cluster rejects it
+//! (exit status 103) after any change. A higher epoch would silently overwrite a change of the configuration.
+//!
+//! A base without a status does not know the cluster's `num_updates`. So N.M.K becomes N.M.(K+10000), which is still rejected
+//! after a configuration change, N.(M+1).0. (Tested with Pacemaker 2.1.5, offline and live.)
 
 use cib_model::Cib;
 use cib_model::cib::Attr;
@@ -21,7 +22,16 @@ const MAX_NUM_UPDATES: u32 = 2_000_000_000;
 /// The highest accepted epoch: a higher one would overflow `i32` at the next change.
 const MAX_EPOCH: u32 = 2_147_483_646;
 
-/// Returns the `num_updates` value for a document that replaces this CIB.
+/// Returns `admin_epoch`, `epoch` and `num_updates`. As in Pacemaker, a missing or invalid number counts as 0.
+#[cfg(feature = "cli")]
+pub(crate) fn of(cib: &Cib<'_>) -> [i64; 3] {
+    [&cib.admin_epoch, &cib.epoch, &cib.num_updates].map(|counter| {
+        let number = counter.as_ref().and_then(|it| it.as_str().parse().ok());
+        number.unwrap_or(0)
+    })
+}
+
+/// Returns the `num_updates` value for a document without a status that replaces this CIB. Fails for an unusable version.
 pub(crate) fn next_num_updates(cib: &Cib<'_>) -> Result<u32, Error> {
     parse_counter("admin_epoch", cib.admin_epoch.as_ref(), MAX_EPOCH)?;
     parse_counter("epoch", cib.epoch.as_ref(), MAX_EPOCH)?;

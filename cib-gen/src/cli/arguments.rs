@@ -10,6 +10,7 @@ use clap_complete::Shell;
 use super::cluster::ClusterArguments;
 use super::first_word::{self, SPECIFICATION};
 use super::guests::GuestArguments;
+use super::input;
 use super::message::Failure;
 use super::output::OutputArguments;
 use super::source::SourceArguments;
@@ -187,6 +188,11 @@ impl Reach {
         self.force.as_ref().is_some_and(Vec::is_empty)
     }
 
+    /// Returns whether the refusal with this id is overridden.
+    pub(super) fn forces(&self, id: &str) -> bool {
+        self.forces_all() || self.forced_ids().contains(id)
+    }
+
     pub(super) fn forced_ids(&self) -> ForcedIds {
         let sets = self.force.iter().flatten().copied();
         sets.fold(ForcedIds::default(), ForcedIds::union)
@@ -197,7 +203,8 @@ impl GenerateArguments {
     /// Fails if `--output` would overwrite an input file.
     pub(super) fn check_output(&self) -> Result<(), Failure> {
         let sources = self.source.files().chain(&self.cluster.corosync);
-        self.output.check(sources, self.cluster.base.as_ref())
+        let sources = sources.map(|name| input::path_of(name));
+        self.output.check(sources, self.cluster.base_path())
     }
 
     /// Fails for `--force ID`, where the id counts as a specification or a guest.
@@ -213,11 +220,8 @@ impl GenerateArguments {
 
     /// Returns whether `--output` is the file of the base.
     pub(super) fn edits_base(&self) -> bool {
-        match &self.cluster.base {
-            Some(base) if base == "-" => self.output.is_output(&"/dev/stdin".into()),
-            Some(base) => self.output.is_output(base),
-            None => false,
-        }
+        let base = self.cluster.base_path();
+        base.is_some_and(|base| self.output.is_output(base))
     }
 
     /// Applies `--adopt` and `--prune` to the specification.

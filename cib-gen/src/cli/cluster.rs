@@ -1,6 +1,7 @@
 //! Reads the existing cluster's CIB and `corosync.conf`.
 
 use std::ffi::OsString;
+use std::path::Path;
 
 use cib_lint::NotChecked;
 use cib_lint::cli::LiveCorosync;
@@ -21,7 +22,7 @@ pub(super) struct ClusterArguments {
     pub(super) base: Option<OsString>,
     /// Read the existing configuration from the running cluster (cibadmin --query), and the votes from this node's corosync
     #[arg(long)]
-    live: bool,
+    pub(super) live: bool,
     /// Read node names and quorum settings from this corosync.conf
     #[arg(long, value_name = "FILE")]
     pub(super) corosync: Option<OsString>,
@@ -38,6 +39,16 @@ pub(super) struct ClusterFiles {
 }
 
 impl ClusterArguments {
+    /// Returns the path of `--base`, which is `/dev/stdin` for `-`.
+    pub(super) fn base_path(&self) -> Option<&Path> {
+        self.base.as_deref().map(input::path_of)
+    }
+
+    /// Returns whether the base comes from a file, and not from the cluster or another program.
+    pub(super) fn has_base_file(&self) -> bool {
+        self.base_path().is_some_and(Path::is_file)
+    }
+
     /// Reads the files, or queries the running cluster. `others` are the remaining input files, to check that only one
     /// is stdin.
     pub(super) fn read<'f>(

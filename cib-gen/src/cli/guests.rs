@@ -78,6 +78,7 @@ impl GuestArguments {
         let mut spec = self.read_guests(words, context)?;
         if let Some(spec) = &mut spec {
             spec.agent_choice.follows_platform = self.agent.is_none();
+            spec.is_from_flags = true;
         }
         Ok(spec)
     }

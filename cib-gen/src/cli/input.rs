@@ -3,6 +3,7 @@
 use std::ffi::OsStr;
 use std::fs::File;
 use std::io;
+use std::path::Path;
 
 use cib_lint::system::{crash, privacy};
 use cib_model::SourceFile;
@@ -33,6 +34,15 @@ pub(super) fn read_spec(
             let nothing = ClusterContext::default();
             Err(Failure::from_input_error(error, Some(&file), &nothing))
         }
+    }
+}
+
+/// Returns the path of an input, which is `/dev/stdin` for `-`.
+pub(super) fn path_of(name: &OsStr) -> &Path {
+    if name == "-" {
+        Path::new("/dev/stdin")
+    } else {
+        Path::new(name)
     }
 }
 

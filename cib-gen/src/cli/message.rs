@@ -145,7 +145,7 @@ impl Failure {
             Self::DiscoveryError(all) => all.first().map(DiscoveryError::help),
             Self::Refused { help, .. } => help.clone(),
             Self::File {
-                reason: WriteError::Changed,
+                reason: WriteError::Changed | WriteError::Locked,
                 ..
             } => Some("run cib-gen again".to_owned()),
             Self::File { .. } => Some("remove `--output` to write to stdout".to_owned()),

@@ -3,6 +3,7 @@
 use std::ffi::OsString;
 use std::path::Path;
 
+use cib_lint::system::output_stream::OutputStream;
 use cib_model::SourceFile;
 use clap::Args;
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
@@ -17,7 +18,7 @@ pub(super) struct OutputArguments {
     pub(super) format: Format,
     /// Write to this file instead of stdout
     #[arg(short, long, value_name = "FILE", conflicts_with = "diff")]
-    pub(super) output: Option<OsString>,
+    output: Option<OsString>,
 }
 
 fn format_value_parser() -> impl TypedValueParser<Value = Format> {
@@ -46,8 +47,8 @@ impl OutputArguments {
     /// contains the whole configuration.
     pub(super) fn check<'f>(
         &self,
-        sources: impl Iterator<Item = &'f OsString>,
-        base: Option<&'f OsString>,
+        sources: impl Iterator<Item = &'f Path>,
+        base: Option<&'f Path>,
     ) -> Result<(), Failure> {
         let Some(output) = &self.output else {
             return Ok(());
@@ -70,7 +71,7 @@ impl OutputArguments {
     /// Refuses to replace a compressed base with plain text.
     pub(super) fn check_base(
         &self,
-        path: Option<&OsString>,
+        path: Option<&Path>,
         base: Option<&SourceFile>,
     ) -> Result<(), Failure> {
         let is_compressed = base.is_some_and(|base| base.compression().is_some());
@@ -83,9 +84,26 @@ impl OutputArguments {
     }
 
     /// Whether `--output` refers to this existing file.
-    pub(super) fn is_output(&self, file: &OsString) -> bool {
-        let whole = |file: &OsString| Path::new(file).canonicalize().ok();
-        let output = self.output.as_ref().and_then(whole);
-        output.is_some() && output == whole(file)
+    pub(super) fn is_output(&self, file: &Path) -> bool {
+        let Destination::File(output) = self.destination() else {
+            return false;
+        };
+        let output = output.canonicalize().ok();
+        output.is_some() && output == file.canonicalize().ok()
     }
+
+    pub(super) fn destination(&self) -> Destination<'_> {
+        let Some(path) = self.output.as_ref().map(Path::new) else {
+            return Destination::Stream(OutputStream::STDOUT);
+        };
+        OutputStream::named(path).map_or(Destination::File(path), Destination::Stream)
+    }
+}
+
+/// Where the result is written.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Destination<'a> {
+    File(&'a Path),
+    /// Standard output, or the stream that `--output` names, such as `/dev/fd/3`.
+    Stream(OutputStream),
 }

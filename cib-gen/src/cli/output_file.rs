@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use cib_lint::system::atomic_write::{self, Privacy, WriteError};
+use cib_lint::system::atomic_write::{self, WriteError};
 use cib_lint::system::{backups, privacy};
 use cib_model::SourceFile;
 
@@ -48,7 +48,8 @@ pub(super) fn write(
         || old == bytes
         || old_file
             .is_some_and(|old| has_configuration_of(&old, base.into_iter().chain([&result])));
-    let notes = replace(path, &old, bytes, is_redundant, privacy::of_inputs()).map_err(failure)?;
+    let base = arguments.cluster.base_path();
+    let notes = replace(path, &old, bytes, is_redundant, base).map_err(failure)?;
     let notes = notes.into_iter();
     Ok(notes.map(|it| Message::new(Kind::Note, it, None)).collect())
 }
@@ -59,13 +60,14 @@ fn replace(
     old: &[u8],
     new: &[u8],
     is_redundant: bool,
-    privacy: Privacy,
+    base: Option<&Path>,
 ) -> Result<Vec<String>, WriteError> {
+    let privacy = privacy::of_inputs();
     let mut notes = Vec::new();
     let narrowed = if is_redundant {
         atomic_write::replace_output(path, Some(old), new, privacy)?
     } else {
-        let (backup, narrowed) = backups::replace(path, old, new, privacy)?;
+        let (backup, narrowed) = backups::replace(path, old, new, privacy, base)?;
         let [path, backup] = [path, &backup].map(Path::display);
         notes.push(format!("the old {path} was kept as {backup}"));
         narrowed

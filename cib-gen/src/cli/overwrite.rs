@@ -1,6 +1,5 @@
 //! Keeps `--output` from overwriting a file that is unrelated to the result.
 
-use cib_model::cib::Cib;
 use cib_model::cluster::BOOTSTRAP_OPTIONS;
 use cib_model::input::Translation;
 use cib_model::internal::{CRM_HEADER, Element, is_pcs_script};
@@ -8,7 +7,7 @@ use cib_model::text::shell_word;
 use cib_model::{Cluster, SourceFile, parse};
 
 use super::message::Failure;
-use crate::base::{ids, read_base};
+use crate::base::{ids, read_base, version};
 use crate::diagnostic::text::escape_unprintable;
 use crate::emit::Format;
 use crate::generate::elements::PARAMS;
@@ -84,18 +83,11 @@ fn check_earlier_version(
     if !is_same_cluster(&Cluster::new(&old, None), &Cluster::new(&new, None)) {
         return Err("it has another cluster name or other nodes than the base");
     }
-    if configuration_version(&old.cib) > configuration_version(&new.cib) {
+    // Pacemaker's tools raise one of the epochs with each change. A merge keeps those of its base.
+    if version::of(&old.cib)[..2] > version::of(&new.cib)[..2] {
         return Err("it has a higher epoch than the base");
     }
     Ok(())
-}
-
-/// Returns the counters that Pacemaker's tools raise with each change. A merge keeps those of its base.
-fn configuration_version(cib: &Cib<'_>) -> [i64; 2] {
-    [&cib.admin_epoch, &cib.epoch].map(|counter| {
-        let number = counter.as_ref().and_then(|it| it.as_str().parse().ok());
-        number.unwrap_or(0)
-    })
 }
 
 /// Returns whether the new cluster has the name and one of the nodes of the old one, as far as the old one has any.

@@ -11,6 +11,7 @@ use cib_model::{Cluster, SourceFile, parse};
 
 use super::arguments::GenerateArguments;
 use super::message::Messages;
+use super::replaced_cib::Answer;
 use crate::base::context::ClusterContext;
 use crate::diagnostic::error::{Problem, force_advice};
 use crate::diagnostic::message::Kind;
@@ -31,6 +32,7 @@ pub(super) fn print(
     reviewed: &Reviewed,
     context: &ClusterContext<'_>,
     knows_votes: bool,
+    answer: Answer,
     secrets: &Secrets<'_>,
     messages: &mut Messages,
 ) {
@@ -53,7 +55,11 @@ pub(super) fn print(
     } else {
         Kind::Background
     };
-    for message in reviewed.summary_messages() {
+    for mut message in reviewed.summary_messages() {
+        // A standing risk is reported with every change, so it gets one line.
+        if message.kind == Kind::Background {
+            message.help = None;
+        }
         if message.kind != omitted {
             messages.message(message, secrets);
         }
@@ -67,7 +73,12 @@ pub(super) fn print(
             "Without `--diff`, cib-gen refuses this change; {advice}."
         )]);
     } else if has_table {
-        messages.closing(&next_steps::sentences(arguments, reviewed, context.base));
+        messages.closing(&next_steps::sentences(
+            arguments,
+            reviewed,
+            context.base,
+            answer,
+        ));
     }
 }
 

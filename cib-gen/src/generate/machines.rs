@@ -134,6 +134,21 @@ impl GuestCheck<'_> {
             return Ok(());
         }
 
+        // Pacemaker counts the domains in `pcmk_host_map` as targets too.
+        if let Some(planned) = planned.filter(|planned| !planned.has_target(node))
+            && let Some(other) = planned
+                .targets
+                .iter()
+                .find(|it| it.domain.eq_ignore_ascii_case(node))
+        {
+            let reason = format!(
+                "the domain of `{}` is also named `{}`, so Pacemaker can use `{id}` and stop that domain",
+                other.node, other.domain
+            );
+            let help = "check which node runs in each domain, and correct the guests; if they are right, name the domains by their UUIDs";
+            return Err(self.error(device, reason, help.to_owned()));
+        }
+
         let remove = if planned.is_some() {
             format!("remove the value that `{id}` inherits from its template or through `id-ref`")
         } else if is_generated(device, self.result) {

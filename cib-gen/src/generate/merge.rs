@@ -30,10 +30,9 @@ pub(crate) struct Merged {
 
 /// Merges a plan into the base that it was made for.
 ///
-/// A cluster with state or a pending action keeps its status section and its version, so that it rejects the document
-/// after any other update. A higher version would bring back outdated state, such as a revoked ticket. Any other
-/// cluster gets an empty status and a higher `num_updates`, and rejects the document only after a change of the
-/// configuration.
+/// The result keeps the status section and the version of the base. The cluster then rejects it after any update, and its
+/// difference from the base touches only the configuration. A higher version would bring back outdated state, such as a
+/// revoked ticket. Only a base that has no status to keep gets a [higher `num_updates`](version).
 ///
 /// # Errors
 ///
@@ -46,12 +45,12 @@ pub(crate) fn merge(plan: &Plan, base: &Base<'_>, sets: OptionSets) -> Result<Me
     let edits = apply_plan(plan, base, sets).finish();
     let configuration = apply_edits(base.source.text(), &edits);
 
-    let document = if plan.pending_action().is_some() || status::has_state(&base.cluster) {
-        configuration.clone()
-    } else {
+    let document = if status::is_stateless(&base.cluster) {
         let mut whole = apply_plan(plan, base, sets);
-        whole.reset_status(updates);
+        whole.raise_version(updates);
         apply_edits(base.source.text(), &whole.finish())
+    } else {
+        configuration.clone()
     };
     Ok(Merged {
         document,

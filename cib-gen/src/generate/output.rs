@@ -12,7 +12,7 @@ use crate::plan::Plan;
 pub struct Generated {
     /// The whole configuration. It is safe for `cibadmin --replace --xml-pipe` only if it was reviewed for that format.
     pub document: String,
-    /// The document with the version and status of the base, which `document` keeps too if the cluster has state.
+    /// The base with only the edits of the configuration. `document` differs from it only if the base has no node states.
     /// `--diff` compares this with the base.
     pub configuration: String,
     /// The text edits applied to the base, or empty if there is no base.

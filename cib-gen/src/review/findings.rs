@@ -15,6 +15,7 @@ use crate::diagnostic::error::{Error, Problem};
 use crate::diagnostic::note::Note;
 use crate::plan::topology::target_nodes;
 use crate::plan::{Device, Plan};
+use crate::spec::Spec;
 
 /// A cib-lint finding, formatted for display.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize)]
@@ -49,6 +50,7 @@ pub(super) fn is_about_fencing(rule: &Rule) -> bool {
 /// a fence race or quorum, and all findings about the nodes in `corosync.conf`. Fails if a planned device has an error.
 pub(super) fn relevant_findings(
     result: &SourceFile,
+    spec: &Spec,
     plan: &Plan,
     related: &[SourceFile],
     comparison: Option<&DiffReport>,
@@ -111,17 +113,17 @@ pub(super) fn relevant_findings(
     for (at, file) in review.report.files.iter().enumerate() {
         for finding in file.findings().filter(concerned) {
             let mut message = to_message(finding, (at > 0).then_some(file));
-            if let Some(help) = quorum_help(finding, &sources) {
+            if let Some(help) = quorum_help(finding, spec, &sources) {
                 message.help = Some(help);
             } else if is_ours(finding) || (is_race(finding) && has_both_nodes) {
-                message.help = help_of(finding);
+                message.help = help_of(finding, spec);
             }
             message.is_consequence = review
                 .cause_of(finding)
                 .is_some_and(|cause| concerned(&cause));
             if is_ours(finding) {
                 if finding.severity == Severity::Error {
-                    return Err(to_error(finding));
+                    return Err(to_error(finding, spec));
                 }
 
                 // The devices of one hypervisor have the same findings.
@@ -140,11 +142,11 @@ pub(super) fn relevant_findings(
     Ok(messages)
 }
 
-fn to_error(finding: &ReportedFinding) -> Error {
+fn to_error(finding: &ReportedFinding, spec: &Spec) -> Error {
     Problem::LintError {
         rule: finding.rule.id,
         message: finding.message.clone(),
-        help: help_of(finding),
+        help: help_of(finding, spec),
     }
     .in_spec(None)
 }

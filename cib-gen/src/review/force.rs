@@ -8,8 +8,11 @@ use crate::agent::UnknownName;
 /// The id of a replacement that erases the state of a cluster, as a warning and as a refusal.
 pub(crate) const STATUS_MISSING: &str = "gen/status-missing";
 
+/// The id of a replacement that overwrites a part of the configuration that the base does not have.
+pub(crate) const BASE_DIFFERS: &str = "gen/base-differs";
+
 /// The ids of all refusals that can be overridden.
-const IDS: [&str; 12] = [
+const IDS: [&str; 13] = [
     "gen/no-quorum",
     "gen/machine-of-another-node",
     "gen/online-node-fenced",
@@ -22,6 +25,7 @@ const IDS: [&str; 12] = [
     "gen/survivor-changes",
     "gen/action-pending",
     STATUS_MISSING,
+    BASE_DIFFERS,
 ];
 
 /// A set of refusals to override, like `--force=ID,ID`. The default is empty.

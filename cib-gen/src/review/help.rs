@@ -6,15 +6,16 @@ use cib_model::cluster::NoQuorumPolicy;
 use cib_model::internal::dlm;
 use cib_rules::internal::ids;
 
-use crate::spec::NO_QUORUM_POLICY;
+use crate::spec::{NO_QUORUM_POLICY, Spec};
 
 pub(super) fn is_race(finding: &ReportedFinding) -> bool {
     matches!(finding.rule.id, ids::FENCE_RACE | ids::FENCE_DELAYS_EQUAL)
 }
 
 /// Returns the help of a finding, in the terms of the specification if that can correct it.
-pub(super) fn help_of(finding: &ReportedFinding) -> Option<String> {
+pub(super) fn help_of(finding: &ReportedFinding, spec: &Spec) -> Option<String> {
     let help = match finding.rule.id {
+        _ if spec.is_from_flags => return finding.help.clone(),
         ids::RESET_METHOD_REBOOT => {
             "set `reset_method` to `power_cycle` in the specification's `parameters`, and use `--adopt`"
         }
@@ -28,7 +29,12 @@ pub(super) fn help_of(finding: &ReportedFinding) -> Option<String> {
 }
 
 /// Returns the help for an ignored quorum in the terms of the specification, where removing the key keeps the old value.
-pub(super) fn quorum_help(finding: &ReportedFinding, sources: &[SourceFile]) -> Option<String> {
+/// Without a file to edit, it is a command.
+pub(super) fn quorum_help(
+    finding: &ReportedFinding,
+    spec: &Spec,
+    sources: &[SourceFile],
+) -> Option<String> {
     if finding.subject.kind != "option" || finding.subject.id != NO_QUORUM_POLICY {
         return None;
     }
@@ -39,7 +45,13 @@ pub(super) fn quorum_help(finding: &ReportedFinding, sources: &[SourceFile]) -> 
             (Some((NoQuorumPolicy::Ignore, _)), None) => "stop",
             _ => return None,
         };
-        let edit = format!("set `{NO_QUORUM_POLICY} = \"{policy}\"` in the specification");
+        let edit = if spec.is_from_flags {
+            format!(
+                "run `crm_attribute --name {NO_QUORUM_POLICY} --update {policy}` once the result is applied"
+            )
+        } else {
+            format!("set `{NO_QUORUM_POLICY} = \"{policy}\"` in the specification")
+        };
         // The rule has a fix if the votes allow the change.
         Some(if finding.fix.is_some() {
             edit

@@ -47,7 +47,7 @@ pub(super) fn host_risks(report: &FencingReport, plan: &Plan) -> Vec<Risk> {
     {
         return vec![(
             risk,
-            "spread the nodes across several hypervisors, and give each a backup fence device (`second-level` in the specification)",
+            "spread the nodes across several hypervisors, and give each a backup fence device (`second-level` in a specification)",
         )];
     }
 

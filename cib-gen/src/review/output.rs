@@ -3,12 +3,14 @@
 use std::borrow::Cow;
 
 use cib_model::SourceFile;
-use cib_model::internal::declared_value;
+use cib_model::internal::{ambiguous_character, declared_value};
 use cib_model::text::Encoding;
 
 use super::Reviewed;
-use crate::diagnostic::error::{Error, Problem};
+use crate::diagnostic::error::{Error, Input, Problem};
 use crate::diagnostic::message::Message;
+#[cfg(feature = "cli")]
+use crate::diagnostic::note::Note;
 use crate::emit::{Format, render};
 
 /// The base and the format for which a result was reviewed.
@@ -16,8 +18,8 @@ use crate::emit::{Format, render};
 pub(super) struct Inputs {
     pub(super) base: Option<SourceFile>,
     pub(super) format: Format,
-    /// A warning about the machine on which the command runs.
-    pub(super) warning: Option<Message>,
+    /// The warnings about the machine and the pipeline in which the command runs.
+    pub(super) warnings: Vec<Message>,
 }
 
 /// Compares the text of the bases, and not their names.
@@ -34,7 +36,14 @@ impl Reviewed {
     /// Adds a warning that only the command can give.
     #[cfg(feature = "cli")]
     pub(crate) fn add_warning(&mut self, warning: Message) {
-        self.inputs.warning = Some(warning);
+        self.inputs.warnings.push(warning);
+    }
+
+    /// Removes a note that does not apply to this use of the result. Returns whether there was one.
+    #[cfg(feature = "cli")]
+    pub(crate) fn remove_note(&mut self, note: &Note) -> bool {
+        let notes = &mut self.generated.plan.notes;
+        notes.extract_if(.., |it| it == note).count() > 0
     }
 
     /// Returns the bytes that the command prints: the result in the [format](super::ReviewOptions::format) of the review.
@@ -43,8 +52,15 @@ impl Reviewed {
     ///
     /// # Errors
     ///
-    /// [`Problem::NoWords`] if the format cannot express all changes.
+    /// [`Problem::NoWords`] if the format cannot express all changes, and [`Problem::AmbiguousCharacter`] if the conversion
+    /// to UTF-8 could change a value.
     pub fn emit(&self) -> Result<Vec<u8>, Error> {
+        if self.inputs.format.replaces_configuration()
+            && let Some(span) = self.inputs.base.as_ref().and_then(ambiguous_character)
+        {
+            return Err(Problem::AmbiguousCharacter.at(Input::Base, span));
+        }
+
         let text = self.render()?;
         Ok(match &self.inputs.base {
             Some(base) if self.inputs.format == Format::Xml => relabel_as_utf8(&text, base),
@@ -66,10 +82,10 @@ impl Reviewed {
     /// Also [`Problem::Encoding`], if the result cannot be written in that encoding.
     pub fn emit_for_file(&self) -> Result<Vec<u8>, Error> {
         let Inputs { base, format, .. } = &self.inputs;
-        let text = self.render()?;
         let (Some(base), Format::Xml) = (base, format) else {
-            return Ok(text.into_bytes());
+            return self.emit();
         };
+        let text = self.render()?;
         base.encode(&text).map(Cow::into_owned).map_err(|error| {
             Problem::Encoding {
                 name: base.name().to_owned(),

@@ -107,7 +107,7 @@ impl Reviewed {
         }
         messages.extend(risks);
         messages.extend(self.describe_format());
-        messages.extend(self.inputs.warning.clone());
+        messages.extend(self.inputs.warnings.iter().cloned());
         messages.extend(hazards.0.into_iter().map(|(_, message)| message));
         messages.stable_sort_by_key(|message| message.kind);
 

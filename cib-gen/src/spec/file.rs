@@ -21,7 +21,6 @@ use super::hypervisor::second_level;
 use super::{Encryption, Guest, GuestBuilder, Hypervisor, Monitor, Policy, Spec, name, sbd, time};
 use crate::agent::{Agent, Layout};
 use crate::diagnostic::error::{Error, Problem};
-use crate::diagnostic::text::redact_uri;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
@@ -131,7 +130,7 @@ fn parse_spec(text: &str, encryption: Encryption) -> Result<Spec, Error> {
             return error;
         }
         let span = error.span().as_ref().map(span_from_range);
-        Problem::Toml(redact_uri(&slips::describe(&error, text))).in_spec(span)
+        Problem::Toml(slips::describe(&error, text)).in_spec(span)
     })?;
     let mut spec = Spec::empty();
     read_durations(&file, &mut spec)?;

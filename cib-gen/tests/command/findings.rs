@@ -123,7 +123,9 @@ fn reports_quorum_findings_with_location() {
         "{told}"
     );
     assert!(
-        told.contains("(no-quorum-ignored)\n  help: set `no-quorum-policy = \"stop\"`"),
+        told.contains(
+            "(no-quorum-ignored)\n  help: run `crm_attribute --name no-quorum-policy --update stop`"
+        ),
         "{told}"
     );
     let other = two_node.replace("name: b", "name: elsewhere");

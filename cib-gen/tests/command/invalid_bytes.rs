@@ -65,3 +65,32 @@ fn rejects_base_that_declares_ascii_wrongly() {
     assert_eq!((ran.code, &*ran.stdout), (2, ""));
     assert!(ran.stderr.contains("ASCII"), "{ran:?}");
 }
+
+#[test]
+fn converts_no_character_that_pacemaker_reads_differently() {
+    let cib = cib([ON, &nodes(&["a", "b"]), "", ""]);
+    for (label, letter, is_refused) in [
+        ("ISO-8859-1", 0x80, true),
+        ("latin5", 0x93, true),
+        ("Shift_JIS", b'~', true),
+        ("ISO-8859-1", 0xe9, false),
+        ("windows-1252", 0x80, false),
+        ("ISO-8859-15", 0xa4, false),
+    ] {
+        let start = format!("<?xml version='1.0' encoding='{label}'?><!-- ");
+        let base = [start.as_bytes(), &[letter], b" -->", cib.as_bytes()].concat();
+        let ran = run(&["--uri", URI, "--base"], &base, "").unwrap();
+        assert_eq!(
+            ran.stderr.contains("gen/format-unsuitable"),
+            is_refused,
+            "{label}: {ran:?}"
+        );
+
+        let folder = tempfile::tempdir().unwrap();
+        let output = folder.path().join("new.xml");
+        for flags in [["--format", "patch"], ["-o", output.to_str().unwrap()]] {
+            let args = [&flags[..], &["--uri", URI, "--base"]].concat();
+            assert_eq!(run(&args, &base, "").unwrap().code, 0, "{label}");
+        }
+    }
+}

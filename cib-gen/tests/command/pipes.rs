@@ -5,6 +5,9 @@
     reason = "this file has only tests and their helpers"
 )]
 
+mod further_down;
+mod other_base;
+
 use std::fs;
 
 use cib_tests::run::{Invocation, RunOutput, as_root};
@@ -122,6 +125,10 @@ fn base_without_status_erases_no_state() {
             r#"<node_state id="r" uname="r" remote_node="true"/>"#,
             "remote node `r`",
         ),
+        (
+            r#"<node_state id="1" uname="b" in_ccm="false" crmd="offline"/>"#,
+            "offline node `b`",
+        ),
     ] {
         assert_refused(&script, &base, &with_status(&base, status), reason);
     }
@@ -159,9 +166,13 @@ fn cibadmin_that_keeps_the_rest_is_not_refused() {
     if !has_cibadmin() {
         return;
     }
-    let scoped = format!("gen --base base.xml | {REPLACE} --scope configuration");
     let granted = with_status(&with_ticket(), GRANTED);
-    assert!(assert_applied(&scoped, &with_ticket(), &granted).contains("granted"));
+    let scoped = |scope| format!("gen --base base.xml | {REPLACE} {scope}");
+    for scope in ["--scope configuration", "--scope=resources", "-o resources"] {
+        assert!(assert_applied(&scoped(scope), &with_ticket(), &granted).contains("granted"));
+    }
+    let id = "(gen/status-missing)";
+    assert_refused(&scoped("--scope status"), &with_ticket(), &granted, id);
 
     let merging = "gen --format configuration | CIB_file=target.xml cibadmin --modify --allow-create -o configuration -p";
     assert!(assert_applied(merging, "", &young(WEB)).contains("Dummy"));

@@ -90,3 +90,65 @@ fn refusal_names_a_broken_link() {
     let (ran, _) = run("ln -s gone.xml out.xml; gen -o out.xml spec.toml");
     refused(&ran, &["a link to gone.xml, which does not exist"]);
 }
+
+#[test]
+fn only_a_whole_cib_replaces_its_base() {
+    for base in ["base.xml", "- <base.xml"] {
+        for format in ["patch", "pcs", "configuration"] {
+            let (ran, _) = run(&format!(
+                "gen spec.toml --format {format} -o base.xml --base {base}"
+            ));
+            refused(&ran, &["would overwrite an input file"]);
+        }
+    }
+    let (ran, _) = run("gen --base base.xml -o spec.toml - <spec.toml");
+    refused(&ran, &["would overwrite an input file"]);
+}
+
+#[test]
+fn streams_keep_their_earlier_lines() {
+    for output in [
+        "/dev/stdout >>log",
+        "/dev/stderr 2>>log",
+        "/dev/fd/3 3>>log",
+    ] {
+        let (ran, folder) = run(&format!(
+            "echo earlier >log; gen --base base.xml spec.toml -o {output}"
+        ));
+        let log = fs::read_to_string(folder.path().join("log")).unwrap();
+        assert!(
+            ran.code == 0 && log.starts_with("earlier\n<cib "),
+            "{output}: {ran:?}"
+        );
+    }
+}
+
+#[test]
+fn rotation_keeps_the_backup_that_is_the_base() {
+    let (ran, folder) = run("mkdir .cib-gen-backups
+        for n in $(seq 21); do cp base.xml .cib-gen-backups/out.xml.~$n~; done
+        sed 's/<configuration>/&<!-- edited -->/' base.xml >out.xml
+        gen --base .cib-gen-backups/out.xml.~1~ -o out.xml spec.toml");
+    assert_eq!(ran.code, 0, "{ran:?}");
+    let exists = |number| {
+        folder
+            .path()
+            .join(format!(".cib-gen-backups/out.xml.~{number}~"))
+            .exists()
+    };
+    assert_eq!([1, 2, 3, 22].map(exists), [true, false, true, true]);
+}
+
+#[test]
+#[ignore = "offline: needs root"]
+fn refusal_names_the_owner_of_the_backups() {
+    if !cib_tests::run::as_root().is_empty() {
+        return cib_tests::skip::skip_unless_required("the backups of another user", "root");
+    }
+    let (ran, _) = run(&format!(
+        "chmod 1777 .; mkdir -m 700 .cib-gen-backups; cp {CIB_GEN} .
+         sed 's/<configuration>/&<!-- edited -->/' base.xml >out.xml; chown 65534 out.xml
+         setpriv --reuid 65534 ./cib-gen --base base.xml -o out.xml spec.toml"
+    ));
+    refused(&ran, &["belongs to the user with id 0"]);
+}

@@ -1,6 +1,8 @@
 //! The summary on stderr, and what cib-gen refuses because cib-lint would report an error.
 
-use crate::bases::{ON, ban, cib, device, host_table, meta, nodes, option, with_section};
+use crate::bases::{
+    ON, ban, cib, device, host_table, meta, nodes, online, option, with_section, with_status,
+};
 use crate::common::{URI, cib_gen, refused};
 
 #[test]
@@ -13,7 +15,6 @@ quorum   assumes `two_node` or a quorum device; pass `--corosync FILE` to check
 split    `a` survives and fences `b`
 
 note: all fencing depends on `192.168.122.1`: if it cannot be reached, no node can be fenced
-  help: spread the nodes across several hypervisors, and give each a backup fence device (`second-level` in the specification)
 note: this is a new configuration: it replaces everything in any CIB that accepts it, including all resources and nodes; to add fencing to an existing cluster, use `--live`, `--base FILE`, or `--base -` for stdin
 
 Before you apply this, install cluster-glue and virsh on each node, then run `cib-gen probe` with the same guests there.
@@ -250,4 +251,64 @@ fn single_guest_has_a_reason_why_it_cannot_be_fenced() {
     assert_eq!(reasons(&["--base=-", "a"], &base(&["a"])), 1);
     assert_eq!(reasons(&["--base=-", "a"], &base(&["a", "b"])), 0);
     assert_eq!(reasons(&["--new", "a", "b"], ""), 0);
+}
+
+#[test]
+fn success_has_one_next_step_that_fits_the_output() {
+    let folder = tempfile::tempdir().unwrap();
+    let path = |name| folder.path().join(name).to_str().unwrap().to_owned();
+    let [before, after] = ["before.xml", "after.xml"].map(path);
+    let states = online(0, "a", "") + &online(1, "b", "");
+    let export = with_status(&cib([ON, &nodes(&["a", "b"]), "", ""]), &states);
+    let push = format!("`pcs cluster cib-push {after} diff-against={before}`");
+    for (flags, step) in [
+        (&[][..], "Afterwards, test the devices"),
+        (&["-o", &after], &*push),
+        (&["-o", &before], "with `--live --format patch`: "),
+    ] {
+        std::fs::write(&before, &export).unwrap();
+        // Unlike `cib_gen`, this reads the output from a pipe.
+        let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_cib-gen"));
+        command.args(["--base", &before, "--uri", URI, "a", "b"]);
+        let summary = String::from_utf8(command.args(flags).output().unwrap().stderr).unwrap();
+        let lines: Vec<_> = summary.lines().filter(|line| !line.is_empty()).collect();
+        assert!(lines.len() == 6 && lines[5].contains(step), "{summary}");
+    }
+}
+
+#[test]
+fn advice_edits_a_specification_only_if_there_is_one() {
+    let options = ON.to_owned() + &option("x", "no-quorum-policy", "ignore");
+    let base = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(&base, cib([&options, &nodes(&["a", "b"]), "", ""])).unwrap();
+    let base = base.path().to_str().unwrap();
+
+    let flags = cib_gen(&["--base", base, "--uri", URI], "").stderr;
+    assert!(
+        flags.contains("`crm_attribute ") && !flags.contains("specification"),
+        "{flags}"
+    );
+    let file = cib_gen(
+        &["--base", base, "-"],
+        &host_table("h", "guests = ['a', 'b']"),
+    )
+    .stderr;
+    assert!(file.contains("\"stop\"` in the specification"), "{file}");
+}
+
+#[test]
+fn masks_passwords_but_not_its_own_examples() {
+    for (line, text) in [
+        ("", r#"as in `uri = "qemu+ssh://root@HOST/system"`"#),
+        (
+            "user = 'root'",
+            "unknown key `user`: put the user in `uri`, as in `qemu+ssh://root@HOST/system`",
+        ),
+        ("'qemu+ssh://root:hunter2@h/' = 1", "root:****@h"),
+        ("agent = 'qemu+ssh://root:hunter2@h/'", "****@h"),
+    ] {
+        let ran = cib_gen(&["-"], &format!("[[hypervisor]]\nguests = ['a']\n{line}\n"));
+        refused(&ran, &[text]);
+        assert!(!ran.stderr.contains("hunter2"), "{ran:?}");
+    }
 }

@@ -1,6 +1,7 @@
-//! A document either keeps the state of the cluster with its exact version, or has no state to lose.
+//! A document keeps the status and the version of its base.
 
-use cib_gen::Note;
+use cib_gen::{ClusterContext, Format, Note, ReviewOptions, generate_reviewed};
+use cib_model::SourceFile;
 
 use crate::bases::{
     ON, WEB, cib, forced, history, merged, nodes, online, option, pending, spec, with_status,
@@ -24,21 +25,22 @@ fn pair(options: &str, resources: &str, constraints: &str) -> String {
 }
 
 #[test]
-fn cluster_without_state_gets_empty_status_and_margin() {
-    let status =
-        online(0, "a", &(attribute("#feature-set") + &history("start", 0))) + &online(1, "b", "");
-    let generated = merged(&with_status(&pair("", "", ""), &status), &["a", "b"]);
+fn base_without_node_states_gets_a_margin() {
+    let generated = merged(&pair("", "", ""), &["a", "b"]);
     assert!(
         generated
             .document
             .ends_with("</configuration><status/></cib>")
     );
     assert!(generated.document.contains(r#"num_updates="10007""#));
-    assert!(generated.configuration.contains(&status));
+
+    // The cluster must reject a document that lacks its tickets.
+    let generated = merged(&pair("", "", TICKET), &["a", "b"]);
+    assert!(generated.document.contains(r#"num_updates="7""#));
 }
 
 #[test]
-fn cluster_with_state_keeps_status_and_version() {
+fn base_with_node_states_keeps_status_and_version() {
     let plain = pair("", "", "");
     let both = |children: &str| online(0, "a", children) + &online(1, "b", "");
     let stopped = r#"<node_state id="1" uname="b" in_ccm="0" crmd="0" join="down" expected="down"><lrm id="1"/></node_state>"#;
@@ -51,6 +53,11 @@ fn cluster_with_state_keeps_status_and_version() {
     // Only `--force` replaces the configuration while an action is in progress.
     let merge = |base: &str| forced(&spec(&["a", "b"]), base).unwrap().generated.document;
     for (base, status) in [
+        (&plain, both("")),
+        (
+            &plain,
+            both(&(attribute("#feature-set") + &history("start", 0))),
+        ),
         (&pair("", guest, ""), both("")),
         (&plain, both(&pending("start"))),
         (
@@ -86,4 +93,16 @@ fn warns_if_base_lacks_status_of_its_tickets() {
     let notes = |constraints| merged(&pair("", "", constraints), &["a", "b"]).plan.notes;
     assert_eq!(notes(TICKET), [Note::StatusMissing]);
     assert_eq!(notes(""), []);
+}
+
+#[test]
+fn only_a_whole_cib_can_erase_the_status() {
+    let base = SourceFile::new("base", pair("", "", TICKET));
+    for format in Format::ALL {
+        let mut options = ReviewOptions::default();
+        options.format = format;
+        let reviewed = generate_reviewed(&spec(&["a", "b"]), &ClusterContext::of(&base), options);
+        let notes = reviewed.unwrap().generated.plan.notes;
+        assert_eq!(notes.contains(&Note::StatusMissing), format == Format::Xml);
+    }
 }

@@ -173,3 +173,17 @@ fn doubt_excuses_the_other_node_unless_it_has_its_namesake() {
     let ids = refusal_ids(&spec(&["a:b", "b:b-clone", "c"]), &cloned);
     assert!(ids.contains(&ID.to_owned()), "{ids:?}");
 }
+
+#[test]
+fn domain_with_the_name_of_another_node_is_explained() {
+    let base = fenced(&hosts("fence_virsh", &[("h1", "'a', 'b', 'c'")]));
+    let swapped = hosts("fence_virsh", &[("h1", "'a:b', 'b:a', 'c'")]);
+    let error = forced(&swapped, &base).unwrap_err();
+    assert!(
+        error
+            .to_string()
+            .contains("the domain of `b` is also named `a`"),
+        "{error}"
+    );
+    assert!(!error.problem.help().unwrap().contains("template"));
+}

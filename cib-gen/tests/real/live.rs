@@ -95,15 +95,13 @@ fn live_cluster_accepts_merge_without_concurrent_change() {
     };
     wait_until_idle(&cluster);
 
-    // The cluster has no state to lose, so the result is accepted even after a status update.
-    let document = gen_live(&cluster).stdout;
-    update_status(&cluster, "#internal");
-    assert_eq!(replace(&cluster, &document), 0);
+    // An idle cluster accepts the result at once.
+    assert_eq!(replace(&cluster, &gen_live(&cluster).stdout), 0);
     wait_until_idle(&cluster);
     let first = cluster.cib().unwrap();
     assert!(first.contains(&format!("fence-{NODE}")), "{first}");
 
-    // With a transient attribute, a status update makes the cluster reject the result.
+    // A status update makes the cluster reject the result.
     update_status(&cluster, "first");
     let again = gen_live(&cluster);
     assert!(again.stderr.contains("nothing to change"), "{again:?}");

@@ -19,6 +19,7 @@ use crate::fix::Fixed;
 use crate::linter::review::Review;
 use crate::render::{self, ClusterReports, HtmlOptions, TerminalOptions, TextOptions};
 use crate::system::atomic_write::{self, Privacy, WriteError};
+use crate::system::output_stream::OutputStream;
 use crate::system::{privacy, terminal};
 use crate::text::sanitize::plain;
 
@@ -36,6 +37,10 @@ pub(super) enum OutputError {
         "cannot write the report to {0}: that would overwrite a configuration; choose another name"
     )]
     OverwritesConfiguration(String),
+    #[error(
+        "cannot write the report to {0}: that would overwrite an archive, or another file that is no report; choose another name"
+    )]
+    OverwritesOtherFile(String),
     #[error("--output names {0} twice; give each report its own file")]
     SameFile(String),
     #[error("cannot write the report to {name}: {reason}")]
@@ -108,7 +113,7 @@ pub(super) enum Access {
     Owner,
 }
 
-/// Writes a file atomically, or standard output for `-`.
+/// Writes a file atomically, or a stream such as `/dev/stderr`. `-` is standard output.
 pub(super) fn write_atomically(
     path: &Path,
     access: Access,
@@ -131,6 +136,10 @@ pub(super) fn write_atomically(
 }
 
 fn put(path: &Path, bytes: &[u8], access: Access) -> Result<(), WriteError> {
+    if let Some(stream) = OutputStream::named(path) {
+        return Ok(stream.write(bytes)?);
+    }
+
     let privacy = match access {
         Access::Shared => Privacy::Public,
         Access::LikeInputs | Access::Owner => privacy::of_inputs(),

@@ -11,9 +11,13 @@ use std::fs::{self, File};
 use std::io::{self, Read as _, Write as _};
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
 
 use cib_model::text::shell_word;
 use tempfile::{Builder, NamedTempFile};
+
+/// The longest wait for the lock of another program. Our own writes hold it for a moment only.
+const LOCK_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Whether other users may read a content.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -52,6 +56,9 @@ pub enum WriteError {
     /// The file has changed since it was read.
     #[error("it was changed in the meantime")]
     Changed,
+    /// Another program keeps a POSIX lock on the file.
+    #[error("another program has locked it for more than {} seconds", LOCK_TIMEOUT.as_secs())]
+    Locked,
     /// The file is a mount point, as when it is passed to a container on its own.
     #[error("it is a mount point, which cannot be replaced; mount its folder instead")]
     Mounted,
@@ -129,6 +136,8 @@ pub fn replace_output(
 ) -> Result<Option<Narrowed>, WriteError> {
     let (path, present) = open_for_replacing(name)?;
     let folder = path.parent().unwrap_or(Path::new("/"));
+    // Two writers must not both compare before either renames. A signal waits for the guard, so that comes second.
+    wait_for_lock(&present)?;
     let _guard = lock_writes();
     let next = write_temporary(folder, new, &mut Builder::new())?;
     let is_narrowed = privacy == Privacy::Private && keep::can_others_read(&present)?;
@@ -139,8 +148,7 @@ pub fn replace_output(
     }
     next.as_file().sync_all()?;
 
-    // Two writers must not both compare before either renames. Closing any handle of the file releases the lock.
-    wait_for_lock(&present);
+    // Closing any handle of the file releases the lock, so this one stays open until the rename.
     let mut current = old.map(|_| File::open(&path)).transpose()?;
     if let Some(current) = &mut current {
         let mut content = Vec::new();
@@ -188,13 +196,27 @@ fn resolve(name: &Path) -> Result<PathBuf, WriteError> {
 
 /// Locks a file until it is closed. A file system without locks is still written.
 #[cfg(unix)]
-fn wait_for_lock(file: &File) {
+fn wait_for_lock(file: &File) -> Result<(), WriteError> {
+    use rustix::fs::{FlockOperation, fcntl_lock};
+    use rustix::io::Errno;
+
+    let start = std::time::Instant::now();
     // A lock of `flock` would never be granted in `flock cib.xml cib-gen -o cib.xml`.
-    let _ = rustix::fs::fcntl_lock(file, rustix::fs::FlockOperation::LockExclusive);
+    while let Err(Errno::AGAIN | Errno::ACCESS) =
+        fcntl_lock(file, FlockOperation::NonBlockingLockExclusive)
+    {
+        if start.elapsed() > LOCK_TIMEOUT {
+            return Err(WriteError::Locked);
+        }
+        std::thread::sleep(Duration::from_millis(10));
+    }
+    Ok(())
 }
 
 #[cfg(not(unix))]
-fn wait_for_lock(_: &File) {}
+fn wait_for_lock(_: &File) -> Result<(), WriteError> {
+    Ok(())
+}
 
 /// Fails for Pacemaker's own copy of the CIB, which has its digest beside it: `cib.xml` and `cib.xml.sig`.
 fn check_unsigned(path: &Path) -> io::Result<()> {

@@ -14,12 +14,13 @@ pub(crate) const FOLDER: &str = ".cib-gen-backups";
 const MAX_BACKUPS: usize = 20;
 
 /// Like [`atomic_write::replace_output`], but first saves `old`, such as in `.cib-gen-backups/cib.xml.~1~`. Also returns
-/// the path of that backup.
+/// the path of that backup. `input` is not deleted, even if it is the oldest backup.
 pub fn replace(
     path: &Path,
     old: &[u8],
     new: &[u8],
     privacy: Privacy,
+    input: Option<&Path>,
 ) -> Result<(PathBuf, Option<Narrowed>), WriteError> {
     // The folder of a link can be less private than that of the file.
     let file = if path.is_symlink() {
@@ -29,21 +30,34 @@ pub fn replace(
     };
     atomic_write::open_for_replacing(path)?;
     let folder = file.with_file_name(FOLDER);
-    let backup = save(&file, old, &folder).map_err(|error| {
-        let reason = format!("cannot keep a backup in {}: {error}", folder.display());
-        io::Error::other(reason)
-    })?;
+    let backup = save(&file, old, &folder).map_err(|error| backup_error(&folder, &error))?;
 
     let replaced = atomic_write::replace_output(path, Some(old), new, privacy);
     // A backup that cannot be deleted does no harm.
     if replaced.is_err() {
         let _ = fs::remove_file(&backup);
     } else if let Ok(all) = backups_of(&file, &folder) {
+        let input = input.and_then(|input| input.canonicalize().ok());
         for (_, outdated) in all.iter().rev().skip(MAX_BACKUPS) {
-            let _ = fs::remove_file(outdated);
+            if outdated.canonicalize().ok() != input {
+                let _ = fs::remove_file(outdated);
+            }
         }
     }
     Ok((backup, replaced?))
+}
+
+/// In a shared folder such as `/tmp`, the backups belong to the first user who needed one.
+fn backup_error(folder: &Path, error: &WriteError) -> io::Error {
+    let name = folder.display();
+    let user = fs::metadata("/proc/self").map(|process| process.uid());
+    io::Error::other(match (fs::metadata(folder), user) {
+        (Ok(metadata), Ok(user)) if user != 0 && metadata.uid() != user => format!(
+            "cannot keep a backup in {name}, which belongs to the user with id {}; write to a folder of your own",
+            metadata.uid()
+        ),
+        _ => format!("cannot keep a backup in {name}: {error}"),
+    })
 }
 
 fn save(file: &Path, content: &[u8], folder: &Path) -> Result<PathBuf, WriteError> {

@@ -3,6 +3,7 @@
 mod causes;
 mod closing;
 mod counts;
+mod destinations;
 mod endings;
 mod exit_codes;
 mod formats;

@@ -4,6 +4,7 @@ use std::io::{self, IsTerminal as _};
 
 use cib_lint::Cause;
 use cib_lint::system::diff;
+use cib_lint::system::output_stream::OutputStream;
 use cib_model::SourceFile;
 use clap::ColorChoice;
 
@@ -11,12 +12,12 @@ use crate::base::context::ClusterContext;
 use crate::cli::arguments::GenerateArguments;
 use crate::cli::done::CommandOutput;
 use crate::cli::message::{Failure, Messages, input_secrets, use_color};
+use crate::cli::output::Destination;
 use crate::cli::scope_export::{self, ScopeExport};
 use crate::cli::{output_file, replaced_cib, summary};
 use crate::diagnostic::note::Note;
-use crate::emit::Format;
 use crate::generate::output::Generated;
-use crate::review::{ReviewOptions, STATUS_MISSING, generate_for_running_votes};
+use crate::review::{ReviewOptions, generate_for_running_votes};
 
 /// Returns the configuration or its diff, for stdout. Notes and the summary go to stderr.
 pub(in crate::cli) fn run(
@@ -38,7 +39,7 @@ pub(in crate::cli) fn run(
         base: export.as_ref().map(|export| &export.cib).or(given.base),
         ..given
     };
-    let path = arguments.cluster.base.as_ref();
+    let path = arguments.cluster.base_path();
     arguments.output.check_base(path, context.base)?;
     let (spec, file) = arguments.source.read(&context)?;
     let spec = arguments.apply_merge_flags(spec);
@@ -56,32 +57,15 @@ pub(in crate::cli) fn run(
     if let Some(export) = &export {
         export.check_release(&spec, &context, &reviewed.generated)?;
         // This note is about replacing the CIB with the base, which an export cannot do.
-        let notes = &mut reviewed.generated.plan.notes;
-        notes.retain(|note| *note != Note::StatusMissing);
+        reviewed.remove_note(&Note::StatusMissing);
     }
     // In a terminal, the configuration would push the messages off the screen.
-    let prints_text = arguments.diff || (arguments.output.output.is_none() && !arguments.check);
-    if prints_text && io::stdout().is_terminal() {
+    let destination = arguments.output.destination();
+    let is_printed = destination == Destination::Stream(OutputStream::STDOUT);
+    if is_printed && (arguments.diff || !arguments.check) && io::stdout().is_terminal() {
         messages.defer();
     }
-    match context.base {
-        None if !arguments.new => {
-            if let Some(warning) =
-                replaced_cib::check_new_configuration(options.format, prints_text)?
-            {
-                reviewed.add_warning(warning);
-            }
-        }
-        Some(base)
-            if prints_text
-                && options.format == Format::Xml
-                && reviewed.generated.plan.notes.contains(&Note::StatusMissing)
-                && !(options.force || options.forced_ids.contains(STATUS_MISSING)) =>
-        {
-            replaced_cib::check_missing_status(base)?;
-        }
-        _ => {}
-    }
+    let answer = replaced_cib::check(arguments, context.base, &mut reviewed)?;
 
     let generated = &reviewed.generated;
     let secrets = input_secrets(file.as_ref(), &context);
@@ -91,15 +75,23 @@ pub(in crate::cli) fn run(
         render_diff(given.base, export.as_ref(), generated, color).into_bytes()
     } else if arguments.check {
         Vec::new()
-    } else if let Some(path) = &arguments.output.output {
-        let bytes = reviewed.emit_for_file().map_err(located)?;
-        let document = &generated.document;
-        for note in output_file::write(path.as_ref(), &bytes, document, context.base, arguments)? {
-            messages.message(note, &secrets);
-        }
-        Vec::new()
     } else {
-        reviewed.emit().map_err(located)?
+        match destination {
+            Destination::File(path) => {
+                let bytes = reviewed.emit_for_file().map_err(located)?;
+                let document = &generated.document;
+                for note in output_file::write(path, &bytes, document, context.base, arguments)? {
+                    messages.message(note, &secrets);
+                }
+                Vec::new()
+            }
+            Destination::Stream(OutputStream::STDOUT) => reviewed.emit().map_err(located)?,
+            Destination::Stream(stream) => {
+                let bytes = reviewed.emit().map_err(located)?;
+                stream.write(&bytes).map_err(Failure::Write)?;
+                Vec::new()
+            }
+        }
     };
     if let Some(note) = &files.note
         && !(arguments.quiet && note.cause == Cause::Assumed)
@@ -127,6 +119,7 @@ pub(in crate::cli) fn run(
         &reviewed,
         &context,
         knows_votes,
+        answer,
         &secrets,
         messages,
     );

@@ -99,7 +99,9 @@ impl Problem {
             }
 
             Self::NoDevices | Self::NotSaid { .. } => "gen/not-in-specification",
-            Self::NoWords { .. } | Self::Encoding { .. } => "gen/format-unsuitable",
+            Self::NoWords { .. } | Self::Encoding { .. } | Self::AmbiguousCharacter => {
+                "gen/format-unsuitable"
+            }
         };
         vec![id.to_owned()]
     }

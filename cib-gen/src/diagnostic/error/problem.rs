@@ -516,6 +516,11 @@ pub enum Problem {
         /// The reason, as a sentence.
         reason: String,
     },
+    /// The base has a character that cannot be converted to UTF-8 as Pacemaker would.
+    #[error(
+        "Pacemaker reads this character as another one: converting the base to UTF-8 could change a value"
+    )]
+    AmbiguousCharacter,
     /// A guest has the name of its domain first, and that of its node second.
     #[error("node and domain are reversed: the node is `{node}`, not `{domain}`")]
     #[non_exhaustive]

@@ -126,19 +126,15 @@ impl<'b, 'c> Merge<'b, 'c> {
         self.edits.append(parent, element);
     }
 
-    /// Sets `num_updates`, and empties the status section.
-    pub(super) fn reset_status(&mut self, updates: u32) {
+    /// Sets `num_updates`, and adds a missing status section.
+    pub(super) fn raise_version(&mut self, updates: u32) {
         let cib = self.base.cluster.cib;
         let attr = cib.num_updates.as_ref();
         self.edits
             .set_or_add(cib.place, attr, "num_updates", &updates.to_string());
-
-        let empty = Status::default().to_xml("status");
-        let Some(status) = &cib.status else {
-            return self.edits.append(cib.place, empty);
-        };
-        if !sections::is_empty(self.base.source.slice(status.place.whole)) {
-            self.edits.replace_element(status.place, &empty);
+        if cib.status.is_none() {
+            self.edits
+                .append(cib.place, Status::default().to_xml("status"));
         }
     }
 

@@ -116,17 +116,6 @@ fn first_trailing_section(c: &Configuration<'_>) -> Option<ElementSpans> {
         .min_by_key(|place| place.whole.start())
 }
 
-/// Whether an element's text has no content except whitespace.
-pub(super) fn is_empty(element: &str) -> bool {
-    if element.ends_with("/>") && !element[1..].contains('<') {
-        return true;
-    }
-    let content = element.split_once('>').map_or("", |(_, content)| content);
-    content
-        .rfind("</")
-        .is_some_and(|end| content[..end].trim().is_empty())
-}
-
 /// Wraps the children in an element with this tag, and indents them.
 pub(super) fn wrap_in_element(tag: &str, children: &[String]) -> String {
     if children.is_empty() {

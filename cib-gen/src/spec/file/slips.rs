@@ -6,6 +6,7 @@ use serde::de::DeserializeOwned;
 
 use super::complaint::{Complaint, Type};
 use super::{File, HypervisorTable, Table};
+use crate::diagnostic::text::redact_uri;
 use crate::spec::hypervisor::second_level;
 use crate::spec::sbd;
 
@@ -28,15 +29,15 @@ const SYNONYMS: [(&str, &[&str]); 5] = [
     ("domain", &["plug", "port", "vm"]),
 ];
 
-/// Returns what is wrong, and how to correct it.
+/// Returns what is wrong, and how to correct it. A password in a quoted key or value is masked.
 pub(super) fn describe(error: &toml::de::Error, text: &str) -> String {
     let original = error.message().trim().replace('\n', "; ");
     let complaint = Complaint::parse(&original);
-    let message = complaint.reword().unwrap_or_else(|| original.clone());
+    let message = redact_uri(complaint.reword().as_ref().unwrap_or(&original));
     let offset = error.span().map_or(0, |span| span.start);
     let position = Position::new(text, offset);
     let slip = match complaint {
-        Complaint::UnknownKey { key, expected } => unknown_key(key, expected),
+        Complaint::UnknownKey { key, expected } => unknown_key(&redact_uri(key), expected),
         Complaint::MissingKey("uri") => Some(NO_URI.to_owned()),
         Complaint::DuplicateKey => Some(duplicate_key(&position).to_owned()),
         _ if text.parse::<toml::Table>().is_err() => {

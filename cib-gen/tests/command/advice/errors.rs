@@ -57,7 +57,8 @@ pub(crate) fn all() -> Vec<Attempt> {
     let errors = domain_errors()
         .into_iter()
         .chain(recovery_errors())
-        .chain(format_error());
+        .chain(format_error())
+        .chain(encoding_error());
     let errors = errors
         .chain(review_errors())
         .chain(prune_error())
@@ -351,6 +352,19 @@ fn format_error() -> Option<Error> {
     let base = SourceFile::new("base", cib([ON, &nodes(&["a", "b", "c"]), &own, ""]));
     let spec = crate::bases::spec(&["a", "b"]).pruning();
     output(Format::Crmsh, &spec, &ClusterContext::of(&base)).err()
+}
+
+/// Returns the error for a byte that is a control character for Pacemaker, and `€` for us.
+fn encoding_error() -> Option<Error> {
+    let start = b"<?xml version='1.0' encoding='ISO-8859-1'?><!-- \x80 -->";
+    let bytes = [start, cib([ON, &nodes(&["a", "b"]), "", ""]).as_bytes()].concat();
+    let base = SourceFile::from_bytes("base", bytes).ok()?;
+    output(
+        Format::Xml,
+        &crate::bases::spec(&["a", "b"]),
+        &ClusterContext::of(&base),
+    )
+    .err()
 }
 
 /// Returns the errors for a forgotten domain, a node that loses its fencing, a device that fakes success, and a start

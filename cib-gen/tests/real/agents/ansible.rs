@@ -98,6 +98,24 @@ fn ansible_applies_a_key_only_if_every_node_can_use_it() {
     assert_stops("CANNOT be fenced");
 
     site.on_node(second, "umount new-key new-key.pub");
+
+    // A warning that appears during the probe stops the play too.
+    let policy = "crm_attribute --name no-quorum-policy";
+    let meddling =
+        format!("#!/bin/sh\n[ $1 != probe ] || {policy} --update ignore\nexec {CIB_GEN} \"$@\"\n");
+    let replace = "rm /run/bin/cib-gen; cat >/run/bin/cib-gen; chmod +x /run/bin/cib-gen";
+    shell(&site.cluster, second, replace, &meddling);
+    let ran = play(&site);
+    assert!(
+        ran.code != 0 && ran.stdout.contains("no-quorum-ignored"),
+        "{ran:?}"
+    );
+    assert!(!configuration().contains("/new-key"));
+    site.on_node(
+        second,
+        &format!("ln -sf {CIB_GEN} /run/bin; {policy} --delete"),
+    );
+
     for changed in ["changed=1", "changed=0"] {
         let ran = play(&site);
         let mut recap = ran.stdout.lines().filter(|line| line.starts_with(first));

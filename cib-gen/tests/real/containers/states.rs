@@ -3,6 +3,7 @@
 //!
 //! Tested with Pacemaker 2.1.5 and 3.0.0.
 
+mod files;
 mod scenario;
 
 use std::thread;
@@ -180,8 +181,8 @@ fn keeps_concurrent_changes_on_cluster_without_state() {
         scenario.run("crm_attribute --name batch-limit --update 7");
     };
     assert_eq!(scenario.pipe_around(change_option), OLD);
-    // The document has no status, and Pacemaker writes the attribute again.
-    assert_eq!(scenario.pipe_around(|| set_attribute(&scenario, "1")), 0);
+    assert_eq!(scenario.pipe_around(|| set_attribute(&scenario, "1")), OLD);
+    scenario.assert_pipe_keeps_state();
     scenario.assert_fences("b");
 }
 

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use cib_model::text::comma_list;
 use clap::ValueEnum;
 
+use crate::system::output_stream::OutputStream;
 use crate::text::sanitize::plain;
 
 #[derive(Debug, Clone, clap::Args)]
@@ -69,7 +70,7 @@ impl<F: ValueEnum + Copy + Send + Sync> ReportArgs<F> {
 }
 
 pub(in crate::cli) fn is_stdout(path: &Path) -> bool {
-    path == Path::new("-") || path == Path::new("/dev/stdout")
+    path == Path::new("-") || OutputStream::named(path) == Some(OutputStream::STDOUT)
 }
 
 /// Returns the name of the format that the extension of a file selects.

@@ -1,15 +1,20 @@
-//! Keeps `--output` from overwriting an input, whether or not that input could be read, or any other configuration.
+//! Keeps `--output` from overwriting an input, whether or not that input could be read, or any other configuration or archive.
 
 use std::collections::BTreeSet;
+use std::fs::File;
 use std::path::{Path, PathBuf};
 
-use cib_model::input::{FileKind, Translation};
+use cib_model::SourceFile;
+use cib_model::input::{FileKind, SourceError, Translation, read_limited};
+use cib_model::internal::without_surrounding_text;
+use cib_model::text::limits;
 
 use super::OutputError;
 use crate::cli::args::{LintArgs, SettingsArgs};
 use crate::cli::input;
 use crate::compare::plan::PLAN_TITLE;
-use crate::input::{decode, host, is_document, reports};
+use crate::input::{host, is_document, reports};
+use crate::system::output_stream::OutputStream;
 use crate::text::sanitize::plain;
 
 /// Fails if an `--output` path would overwrite an input, the baseline or the settings file.
@@ -47,9 +52,8 @@ pub(in crate::cli) fn check_read_files<F>(
 pub(in crate::cli) fn check_distinct<F>(reports: &[(F, PathBuf)]) -> Result<(), OutputError> {
     let mut seen = BTreeSet::new();
     for (_, path) in reports {
-        // A device such as `/dev/stdout` takes any number of reports.
-        let is_file = path.is_file() || !path.exists();
-        if is_file && !seen.insert(std::path::absolute(path).ok()) {
+        // A stream such as `/dev/stdout` takes any number of reports.
+        if OutputStream::named(path).is_none() && !seen.insert(std::path::absolute(path).ok()) {
             return Err(OutputError::SameFile(
                 plain(&path.to_string_lossy()).into_owned(),
             ));
@@ -58,7 +62,8 @@ pub(in crate::cli) fn check_distinct<F>(reports: &[(F, PathBuf)]) -> Result<(), 
     Ok(())
 }
 
-/// Fails if a report would overwrite one of the `named` inputs, a file in them, the metadata of an agent, or a configuration.
+/// Fails if a report would overwrite one of the `named` inputs, a file in them, the metadata of an agent, a configuration, or a
+/// file that is no plain text.
 pub(in crate::cli) fn check_file<'p>(
     report: &Path,
     named: impl Iterator<Item = &'p Path>,
@@ -68,23 +73,41 @@ pub(in crate::cli) fn check_file<'p>(
     if is_input(report, named, settings) {
         return Err(OutputError::OverwritesInput(name));
     }
-    if is_configuration(report) {
-        return Err(OutputError::OverwritesConfiguration(name));
+    if !report.is_file() || OutputStream::named(report).is_some() {
+        return Ok(());
     }
-    Ok(())
+    match read_plain_text(report) {
+        None => Err(OutputError::OverwritesOtherFile(name)),
+        Some(text) if is_configuration(report, &text) => {
+            Err(OutputError::OverwritesConfiguration(name))
+        }
+        Some(_) => Ok(()),
+    }
+}
+
+/// Returns the text of a file, or its start. `None` if it is compressed or cannot be decoded, as no report is.
+fn read_plain_text(path: &Path) -> Option<SourceFile> {
+    let name = path.to_string_lossy();
+    let bytes = File::open(path).and_then(read_limited).ok()?;
+    match SourceFile::from_bytes(&*name, bytes.clone()) {
+        Ok(source) => {
+            (source.compression().is_none() && source.invalid_bytes().is_none()).then_some(source)
+        }
+        Err(SourceError::Empty) => Some(SourceFile::new(name, "")),
+        // A long report or plan can have commands too.
+        Err(SourceError::TooManyCommands) => {
+            let text = str::from_utf8(&bytes).ok()?;
+            let end = text[..text.floor_char_boundary(limits::COMMANDS / 8)].rfind('\n')?;
+            Some(SourceFile::new(name, &text[..end]))
+        }
+        Err(_) => None,
+    }
 }
 
 /// Returns whether a file configures a cluster, as in `cib-lint --live -o cib.xml`.
-fn is_configuration(path: &Path) -> bool {
-    if !path.is_file() {
-        return false;
-    }
-    let bytes = std::fs::read(path).unwrap_or_default();
-    let Ok(source) = decode(&path.to_string_lossy(), bytes) else {
-        return false;
-    };
+fn is_configuration(path: &Path, source: &SourceFile) -> bool {
     let text = source.content();
-    if text.is_empty() || reports::is_report(&source) || text.contains(PLAN_TITLE) {
+    if text.is_empty() || reports::is_report(source) || text.contains(PLAN_TITLE) {
         return false;
     }
 
@@ -94,12 +117,13 @@ fn is_configuration(path: &Path) -> bool {
             .iter()
             .any(|known| extension == *known)
     });
-    FileKind::of(&source).is_some()
-        || host::kind(&source).is_some()
+    FileKind::of(source).is_some()
+        || without_surrounding_text(source).is_some_and(|xml| FileKind::of(&xml).is_some())
+        || host::kind(source).is_some()
         || path
             .extension()
             .is_some_and(|extension| extension == "toml")
-        || (Translation::reads(&source) && (is_named_so || !is_document(&source)))
+        || (Translation::reads(source) && (is_named_so || !is_document(source)))
 }
 
 fn is_input<'p>(

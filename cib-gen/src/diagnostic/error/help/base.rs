@@ -24,6 +24,9 @@ pub(super) fn help(problem: &Problem) -> Option<String> {
         Problem::NotCorosync => {
             "pass the file that corosync reads, usually /etc/corosync/corosync.conf"
         }
+        Problem::AmbiguousCharacter => {
+            "use `--format patch`, or `--format xml` with `--output`, which keeps the encoding"
+        }
         Problem::GuestNode(_) => "remove the guest node from the specification",
         Problem::NoWords { .. } => {
             "use the format `patch`, `xml` or `configuration`: they can express every change"
