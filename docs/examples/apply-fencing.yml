@@ -16,7 +16,7 @@
     - name: Plan the fencing
       run_once: true
       ansible.builtin.command:
-        argv: "{{ ['cib-gen', '--live', '--format', 'json'] + force_options + [fencing_spec] }}"
+        argv: "{{ ['cib-gen', '--live', '--quiet', '--format', 'json'] + force_options + [fencing_spec] }}"
       register: fencing_plan
       check_mode: false
       changed_when:
@@ -63,12 +63,39 @@
               - "{{ fencing_probe.stdout_lines | default([]) + fencing_probe.stderr_lines | default([]) or fencing_probe.msg }}"
           when: fencing_probe.rc | default(1) != 0
 
+        # The patch can contain passwords too.
+        - name: Write the patch
+          run_once: true
+          ansible.builtin.command:
+            argv: "{{ ['cib-gen', '--live', '--quiet', '--format', 'patch'] + force_options + [fencing_spec] }}"
+          register: fencing_patch
+          no_log: true
+          check_mode: false
+          changed_when: false
+          failed_when: false
+
+        - name: Stop at a refusal, or at a warning that the plan did not have
+          run_once: true
+          ansible.builtin.fail:
+            msg:
+              - Nothing was changed, because the cluster has changed since the plan.
+              - "{{ fencing_patch.stderr_lines }}"
+          when: >-
+            fencing_patch.rc != 0
+            or fencing_patch.stderr_lines | select('match', 'warning: ') | difference(fencing_plan.stderr_lines) | length > 0
+
         - name: Patch the CIB
           run_once: true
-          ansible.builtin.shell:
-            cmd: >-
-              set -o pipefail;
-              cib-gen --live --format patch {{ force_options | map('quote') | join }} {{ fencing_spec | quote }}
-              | cibadmin --patch --xml-pipe
-            executable: /bin/bash
+          ansible.builtin.command:
+            argv: [cibadmin, --patch, --xml-pipe]
+            stdin: "{{ fencing_patch.stdout }}"
+          register: fencing_result
+          no_log: true
           changed_when: true
+          failed_when: false
+
+        - name: Stop if the cluster has rejected the patch
+          run_once: true
+          ansible.builtin.fail:
+            msg: "cibadmin has exited with {{ fencing_result.rc }}: {{ fencing_result.stderr }}"
+          when: fencing_result.rc | default(0) != 0
