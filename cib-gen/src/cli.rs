@@ -35,8 +35,10 @@ pub fn main() -> ExitCode {
         // `--help` and `--version`
         Err(answer) if !answer.use_stderr() => answer.exit(),
         Err(error) => {
-            Messages::new(use_color(ColorChoice::Auto, io::stderr().is_terminal()))
-                .usage_error(&error);
+            let mut messages =
+                Messages::new(use_color(ColorChoice::Auto, io::stderr().is_terminal()));
+            messages.usage_error(&error);
+            replaced_cib::stop_crm(&mut messages);
             return ExitCode::from(EXIT_ERROR);
         }
     };
@@ -49,6 +51,7 @@ pub fn main() -> ExitCode {
         Ok(done) => print_output(&done, &mut messages),
         Err(failure) => {
             messages.error(&failure);
+            replaced_cib::stop_crm(&mut messages);
             ExitCode::from(EXIT_ERROR)
         }
     };

@@ -11,6 +11,9 @@ use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use super::message::Failure;
 use crate::emit::Format;
 
+pub(super) const OVERWRITES_INPUT: Failure =
+    Failure::Usage("`--output` would overwrite an input file: choose another name");
+
 #[derive(Debug, Args)]
 pub(super) struct OutputArguments {
     /// The output format. For a busy cluster, use patch
@@ -61,9 +64,7 @@ impl OutputArguments {
 
         let base = base.filter(|_| self.format != Format::Xml);
         if sources.chain(base).any(|file| self.is_output(file)) {
-            return Err(Failure::Usage(
-                "`--output` would overwrite an input file: choose another name",
-            ));
+            return Err(OVERWRITES_INPUT);
         }
         Ok(())
     }

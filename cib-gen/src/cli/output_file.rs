@@ -8,9 +8,11 @@ use cib_model::SourceFile;
 
 use super::arguments::GenerateArguments;
 use super::message::Failure;
+use super::output::OVERWRITES_INPUT;
 use super::overwrite;
 use crate::base::read_base;
 use crate::diagnostic::message::{Kind, Message};
+use crate::emit::Format;
 
 /// Writes `bytes`, which are the resulting CIB `document` in the output format. Returns the notes about the old file.
 pub(super) fn write(
@@ -31,8 +33,17 @@ pub(super) fn write(
     };
     let old_file = SourceFile::decode(&*name, old.clone()).ok();
 
+    let has_base = base.is_some_and(|base| {
+        old_file
+            .as_ref()
+            .is_some_and(|old| old.text() == base.text())
+    });
+    // In `cat cib.xml | cib-gen --base -`, only the content shows which file the base is.
+    if has_base && arguments.output.format != Format::Xml {
+        return Err(OVERWRITES_INPUT);
+    }
     if arguments.edits_base() {
-        if old_file.as_ref().map(SourceFile::text) != base.map(SourceFile::text) {
+        if !has_base {
             return Err(failure(WriteError::Changed));
         }
         atomic_write::replace_bytes(path, &old, bytes).map_err(failure)?;

@@ -3,11 +3,12 @@
 mod merged;
 mod new_configuration;
 
+use cib_lint::system::output_stream::OutputStream;
 use cib_lint::system::pipeline::Pipeline;
 use cib_model::{Cluster, SourceFile, parse};
 
 use super::arguments::GenerateArguments;
-use super::message::Failure;
+use super::message::{Failure, Messages};
 use super::output::Destination;
 use crate::review::Reviewed;
 
@@ -40,6 +41,17 @@ pub(super) fn check(
             merged::check(stream, base, reviewed, arguments)
         }
         _ => Ok(Answer::MayAccept),
+    }
+}
+
+/// Keeps crm from loading the missing output of a failed run as an empty configuration.
+pub(super) fn stop_crm(messages: &mut Messages) {
+    match Pipeline::of(OutputStream::STDOUT).stop_crm() {
+        Some(true) => messages.remark("crm was stopped, because it would have replaced the configuration with an empty one"),
+        Some(false) => messages.warning(
+            "crm could not be stopped, and may replace the configuration with an empty one: check `crm configure show`",
+        ),
+        None => {}
     }
 }
 

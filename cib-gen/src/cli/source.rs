@@ -40,7 +40,7 @@ impl SourceArguments {
                     cib_model::text::shell_word(&file.to_string_lossy())
                 )
             }
-            _ => "run `cib-gen probe` with the same guests".to_owned(),
+            _ => "run `cib-gen probe` with the same hypervisors and guests".to_owned(),
         }
     }
 

@@ -101,8 +101,12 @@ fn only_a_whole_cib_replaces_its_base() {
             refused(&ran, &["would overwrite an input file"]);
         }
     }
-    let (ran, _) = run("gen --base base.xml -o spec.toml - <spec.toml");
-    refused(&ran, &["would overwrite an input file"]);
+    for script in [
+        "gen --base base.xml -o spec.toml - <spec.toml",
+        "cat base.xml | gen --base - --format configuration -o base.xml spec.toml",
+    ] {
+        refused(&run(script).0, &["would overwrite an input file"]);
+    }
 }
 
 #[test]

@@ -17,7 +17,7 @@ split    `a` survives and fences `b`
 note: all fencing depends on `192.168.122.1`: if it cannot be reached, no node can be fenced
 note: this is a new configuration: it replaces everything in any CIB that accepts it, including all resources and nodes; to add fencing to an existing cluster, use `--live`, `--base FILE`, or `--base -` for stdin
 
-Before you apply this, install cluster-glue and virsh on each node, then run `cib-gen probe` with the same guests there.
+Before you apply this, install cluster-glue and virsh on each node, then run `cib-gen probe` with the same hypervisors and guests there.
 ";
     assert_eq!(ran.stderr, expected);
 

@@ -9,6 +9,9 @@ use std::fs;
 use std::os::unix::ffi::OsStrExt as _;
 use std::path::{Path, PathBuf};
 
+use nix::sys::signal::{Signal, kill};
+use nix::unistd::Pid;
+
 use super::cibadmin::TIMEOUT;
 use super::output_stream::OutputStream;
 use super::process;
@@ -35,6 +38,7 @@ const CONFIGURATION_SCOPES: [&str; 11] = [
 pub struct Pipeline(Vec<Program>);
 
 struct Program {
+    id: Pid,
     /// The name of its executable or script.
     name: String,
     /// The words of its command line. Those of `ssh node 'cibadmin -R -p'` are split too.
@@ -50,6 +54,7 @@ impl Pipeline {
             .pipe()
             .map_or_default(|pipe| processes::downstream(&pipe));
         let programs = readers.into_iter().map(|reader| Program {
+            id: Pid::from_raw(reader.id),
             words: reader.words(),
             name: reader.name,
             folder: (!reader.is_hidden).then_some(reader.folder),
@@ -68,8 +73,10 @@ impl Pipeline {
             };
             Some(Cibadmin { arguments, place })
         });
-        // In `timeout 60 cibadmin`, both programs have the pipe.
-        calls.min_by_key(|call| call.place)
+        // The `cibadmin --query` that crm starts has the pipe too, and so have both programs in `timeout 60 cibadmin`.
+        calls
+            .filter(Cibadmin::reads_xml)
+            .min_by_key(|call| call.place)
     }
 
     /// Returns whether the output leaves this machine through ssh.
@@ -82,22 +89,63 @@ impl Pipeline {
     }
 
     /// Returns the command of crm or pcs that replaces the whole configuration with the output.
-    pub fn replacing_command(&self) -> Option<&'static str> {
-        let runs = |name, command: &[&str]| {
-            let mut calls = self.0.iter().filter_map(|it| it.arguments_of(name));
-            calls.any(|words| words.windows(command.len()).any(|it| it == command))
-        };
-        if runs("crm", &["load", "replace"]) {
-            Some("crm configure load replace")
-        } else if runs("crm", &["load", "push"]) {
-            Some("crm configure load push")
-        } else {
-            runs("pcs", &["cib-push"]).then_some("pcs cluster cib-push")
-        }
+    pub fn replacer(&self) -> Option<Replacer> {
+        self.0.iter().find_map(Program::replacer)
+    }
+
+    /// Ends a crm that waits for a whole configuration, because it would take no output for an empty one. Returns whether
+    /// that has worked, or `None` if there is no such crm.
+    pub fn stop_crm(&self) -> Option<bool> {
+        let mut calls = self
+            .0
+            .iter()
+            .filter(|program| {
+                matches!(
+                    program.replacer(),
+                    Some(Replacer::CrmText | Replacer::CrmXml)
+                )
+            })
+            .peekable();
+        calls.peek()?;
+        // Ending a wrapper such as `ssh` would only close the input of crm.
+        let processes = calls.filter(|program| program.name == "crm");
+        Some(
+            processes
+                .filter(|crm| kill(crm.id, Signal::SIGTERM).is_ok())
+                .count()
+                > 0,
+        )
     }
 }
 
+/// A command that replaces the whole configuration with its input.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Replacer {
+    /// `crm configure load replace`, or `load push`.
+    CrmText,
+    /// `crm configure load xml replace`, or `load xml push`.
+    CrmXml,
+    /// `pcs cluster cib-push`.
+    Pcs,
+}
+
 impl Program {
+    fn replacer(&self) -> Option<Replacer> {
+        if let Some(words) = self.arguments_of("pcs") {
+            return words
+                .iter()
+                .any(|it| it == "cib-push")
+                .then_some(Replacer::Pcs);
+        }
+        let words = self.arguments_of("crm")?.iter().map(String::as_str);
+        let words: Vec<_> = words.skip_while(|word| *word != "load").collect();
+        match words[..] {
+            [_, "replace" | "push", ..] => Some(Replacer::CrmText),
+            [_, "xml", "replace" | "push", ..] => Some(Replacer::CrmXml),
+            _ => None,
+        }
+    }
+
     /// Returns the words after a program's name, which may follow a wrapper such as `sudo` or `python3`.
     fn arguments_of(&self, name: &str) -> Option<&[String]> {
         let mut words = self.words.iter();
@@ -137,12 +185,7 @@ pub enum Scope {
 impl Cibadmin<'_> {
     /// Returns what it replaces. `None` for an option that merges, such as `--modify`.
     pub fn replaces(&self) -> Option<Scope> {
-        let is_replace = |word: &String| {
-            // Short options can be joined, as in `-Rp`.
-            let is_short = word.starts_with('-') && !word.starts_with("--");
-            word == "--replace" || (is_short && word.contains('R'))
-        };
-        if !self.arguments.iter().any(is_replace) {
+        if !self.has_option("--replace", 'R') {
             return None;
         }
 
@@ -159,6 +202,20 @@ impl Cibadmin<'_> {
             Scope::Status
         } else {
             Scope::Whole
+        })
+    }
+
+    fn reads_xml(&self) -> bool {
+        self.has_option("--xml-pipe", 'p')
+            || self.has_option("--xml-file", 'x')
+            || self.replaces().is_some()
+    }
+
+    fn has_option(&self, long: &str, short: char) -> bool {
+        self.arguments.iter().any(|word| {
+            // Short options can be joined, as in `-Rp`.
+            let is_short = word.starts_with('-') && !word.starts_with("--");
+            word.starts_with(long) || (is_short && word.contains(short))
         })
     }
 

@@ -1,7 +1,7 @@
 //! Keeps a merged result from overwriting what its base does not have.
 
 use cib_lint::system::output_stream::OutputStream;
-use cib_lint::system::pipeline::{Pipeline, Scope};
+use cib_lint::system::pipeline::{Cibadmin, Pipeline, Replacer, Scope};
 use cib_model::secrets::Secrets;
 use cib_model::text::truncated_list;
 use cib_model::{Cluster, SourceFile, parse};
@@ -36,15 +36,31 @@ pub(super) fn check(
     arguments: &GenerateArguments,
 ) -> Result<Answer, Failure> {
     let format = arguments.output.format;
-    if format == Format::Crmsh {
-        check_crm(&Pipeline::of(stream))?;
-    }
-    if !format.replaces_configuration() {
+    // No tool takes these formats for a whole configuration.
+    if matches!(format, Format::Patch | Format::Pcs | Format::Json) {
         return Ok(Answer::MayAccept);
     }
 
+    let pipeline = Pipeline::of(stream);
+    check_crm(&pipeline, format)?;
+    match pipeline.cibadmin() {
+        Some(reader) if format.replaces_configuration() => {
+            check_cibadmin(&reader, base, reviewed, arguments)
+        }
+        _ => Ok(Answer::MayAccept),
+    }
+}
+
+fn check_cibadmin(
+    reader: &Cibadmin<'_>,
+    base: &SourceFile,
+    reviewed: &mut Reviewed,
+    arguments: &GenerateArguments,
+) -> Result<Answer, Failure> {
+    let format = arguments.output.format;
     let result = reviewed.generated.document_file.clone();
-    let (Ok(base), Ok(result)) = (parse(base), parse(&result)) else {
+    let (Some(scope), Ok(base), Ok(result)) = (reader.replaces(), parse(base), parse(&result))
+    else {
         return Ok(Answer::MayAccept);
     };
     let base = Cluster::new(&base, None);
@@ -55,13 +71,6 @@ pub(super) fn check(
         return Ok(Answer::MayAccept);
     }
 
-    let pipeline = Pipeline::of(stream);
-    let Some(reader) = pipeline.cibadmin() else {
-        return Ok(Answer::MayAccept);
-    };
-    let Some(scope) = reader.replaces() else {
-        return Ok(Answer::MayAccept);
-    };
     // What this pipe does takes the place of the general warning.
     let needs_status = reviewed.remove_note(&Note::StatusMissing);
     let replaces_status = format == Format::Xml && scope != Scope::Configuration;
@@ -110,16 +119,17 @@ pub(super) fn check(
     Ok(answer.unwrap_or(Answer::MayAccept))
 }
 
-/// Fails if crm would take the changes for the whole configuration.
-fn check_crm(pipeline: &Pipeline) -> Result<(), Failure> {
-    let Some(command) = pipeline.replacing_command() else {
-        return Ok(());
-    };
-    Err(Failure::refusal(
-        DELETES_CONFIGURATION,
-        format!("`{command}` would delete all other resources: this format has only the changes"),
-        "load it with `crm configure load update -`".to_owned(),
-    ))
+/// Fails if crm would replace the configuration with only the changes, or with a format that it cannot read.
+fn check_crm(pipeline: &Pipeline, format: Format) -> Result<(), Failure> {
+    match pipeline.replacer() {
+        None | Some(Replacer::Pcs) => Ok(()),
+        Some(Replacer::CrmXml) if format.replaces_configuration() => Ok(()),
+        Some(Replacer::CrmText | Replacer::CrmXml) => Err(Failure::refusal(
+            DELETES_CONFIGURATION,
+            "crm would delete all other resources, because it does not get a whole configuration in its syntax".to_owned(),
+            "use `--format crmsh` with `crm configure load update -`".to_owned(),
+        )),
+    }
 }
 
 const USE_PATCH: &str =

@@ -13,7 +13,7 @@ const ADD_BASE: &str = "add `--live` to add the fencing to this cluster, or `--n
 
 /// Fails if the output is likely to replace a configuration with resources. Returns a warning if it only ignores one.
 pub(super) fn check(format: Format, pipeline: &Pipeline) -> Result<Option<Message>, Failure> {
-    let is_replaced = pipeline.replacing_command().is_some();
+    let is_replaced = pipeline.replacer().is_some();
     let consequence = if format.replaces_configuration() || is_replaced {
         "a new configuration would delete all its resources and nodes"
     } else {

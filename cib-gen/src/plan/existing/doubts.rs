@@ -41,7 +41,7 @@ impl DoubtfulTarget<'_> {
         let other = &self.doubt.other;
         let id = self.device.id();
         let help = format!(
-            "check which node runs in `{domain}`; if it is `{other}`, correct the specification to `{other}:{domain}`; \
+            "check which node runs in `{domain}`; if it is `{other}`, correct the guest to `{other}:{domain}`; \
              if it is `{node}`, correct the constraints to ban `{id}` from `{node}`, and run cib-gen again"
         );
         let problem = Problem::DoubtfulTarget {

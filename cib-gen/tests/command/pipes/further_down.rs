@@ -1,13 +1,17 @@
 //! The program that loads the output is not its first reader, or is not `cibadmin`.
 
+use cib_tests::run::as_root;
+use cib_tests::skip::require;
+use cib_tests::tools::Tool;
+
 use super::{REPLACE, assert_applied, assert_refused, has_cibadmin, run, young};
 use crate::bases::WEB;
 
 const ID: &str = "(gen/deletes-configuration)";
 
 /// Makes `base.xml` the cluster of this machine, and puts programs in place of `ssh`, `crm` and `pcs` that only save their input.
-const MACHINE: &str = r#"export CIB_file=base.xml PATH=$PWD:$PATH
-    for name in ssh crm pcs; do printf '#!/bin/sh\ncat >loaded\n' >$name; chmod +x $name; done"#;
+const MACHINE: &str = r"export CIB_file=base.xml PATH=$PWD:$PATH
+    for name in ssh crm pcs; do printf '#!/bin/sh\ncat >loaded\n' >$name; chmod +x $name; done";
 
 #[test]
 #[ignore = "offline: needs cibadmin"]
@@ -21,6 +25,9 @@ fn new_configuration_reaches_no_loader_beside_a_cluster() {
         "gen | ssh node1 'cibadmin --replace --scope resources --xml-pipe'",
         "gen | cat | ssh node1 load.sh",
         "gen --format crmsh | crm configure load replace -",
+        "gen | crm configure load xml replace -",
+        &format!("env {REPLACE} --scope configuration < <(gen)"),
+        "CIB_file=target.xml exec cibadmin --replace --scope configuration --xml-file <(gen)",
         "gen | pcs cluster cib-push /dev/stdin --config",
     ] {
         let script = format!("{MACHINE}; {pipeline}");
@@ -36,6 +43,7 @@ fn other_readers_get_only_a_warning() {
     }
     for pipeline in [
         "gen >new.xml",
+        "xml=$(gen); : cibadmin --replace --xml-pipe",
         "gen | cat | grep ssh",
         "gen --format crmsh | crm configure load update -",
         "{ xml=$(gen); echo done; } | ssh log-host",
@@ -64,19 +72,29 @@ fn new_configuration_reaches_loader_if_nothing_is_lost() {
     }
 }
 
+/// crm takes the missing output of a refusal for an empty configuration.
 #[test]
-#[ignore = "offline: needs cibadmin"]
-fn crm_never_takes_changes_for_the_whole_configuration() {
-    if !has_cibadmin() {
+#[ignore = "offline: needs cibadmin and crm"]
+fn real_crm_keeps_the_services() {
+    if !require("pipes into crm", &[Tool::Cibadmin, Tool::Crm]) {
         return;
     }
-    let script = |method: &str| {
+    let root = as_root().join(" ");
+    let script = |flags: &str, method: &str| {
         format!(
-            "{MACHINE}; gen --live --format crmsh | crm configure load {method} - && cp loaded target.xml"
+            "export CIB_file=$PWD/target.xml HOME=$PWD; gen {flags} | {root} unshare --net crm -F configure load {method} -"
         )
     };
-    for method in ["replace", "push"] {
-        assert_refused(&script(method), &young(WEB), "", ID);
+    for (flags, method) in [
+        ("--live --format crmsh", "push"),
+        ("--live", "replace"),
+        ("", "xml replace"),
+        ("--base missing.xml", "xml replace"),
+        ("--misspelt", "xml push"),
+    ] {
+        assert_refused(&script(flags, method), "", &young(WEB), "crm was stopped");
     }
-    assert_applied(&script("update"), &young(WEB), "");
+    for (flags, method) in [("--format crmsh", "update"), ("--live", "xml replace")] {
+        assert!(assert_applied(&script(flags, method), "", &young(WEB)).contains("Dummy"));
+    }
 }

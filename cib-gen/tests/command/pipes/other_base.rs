@@ -96,6 +96,7 @@ fn every_way_to_cibadmin_is_checked() {
         format!("gen --base base.xml | timeout 60 env {REPLACE}"),
         format!("gen --base base.xml | {REPLACE} --scope misspelt"),
         format!("gen --base base.xml -o >({REPLACE})"),
+        format!("env {REPLACE} < <(gen --base base.xml)"),
     ] {
         assert_refused(&script, &base, &target, ID);
     }

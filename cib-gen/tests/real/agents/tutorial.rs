@@ -33,7 +33,7 @@ fn code_blocks<'p>(page: &'p str, kind: &str) -> Vec<&'p str> {
 fn applying_steps(site: &TestSite) -> (String, String) {
     let page = site.adapted_page("docs/cib-gen/applying.md");
     let commands: Vec<_> = code_blocks(&page, "sh")[0].lines().collect();
-    let (preview, apply) = commands.split_at(2);
+    let (preview, apply) = commands.split_at(3);
     (preview.join("\n"), apply.join("\n"))
 }
 

@@ -16,10 +16,10 @@ pub(super) struct Process {
     pub(super) name: String,
     /// Whether this user may not see the files that it has open.
     pub(super) is_hidden: bool,
-    id: u32,
-    parent: u32,
+    pub(super) id: i32,
+    parent: i32,
     /// The process group. All commands of a pipeline have the same one.
-    group: u32,
+    group: i32,
     /// Whether it runs or waits for the disk.
     is_busy: bool,
     /// The pipes that it reads.
@@ -68,8 +68,9 @@ fn search(pipe: &Path) -> (Vec<Process>, bool) {
             .filter(|it| it.inputs.iter().any(|it| it == pipe))
         {
             is_idle &= !reader.is_busy || reader.id == own.id;
-            // A caller that reads the output has captured it, as in `xml=$(cib-gen ...)`.
-            if callers.contains(&reader.id) {
+            // A caller has captured the output, as in `xml=$(cib-gen ...)`. But in `cibadmin -p < <(cib-gen ...)`, the
+            // shell has become the program that loads it.
+            if callers.contains(&reader.id) && !reader.is_given(pipe) {
                 continue;
             }
             // `tee >(cibadmin ...)` has several outputs. One that we share, such as stderr, is no part of the pipeline.
@@ -84,7 +85,8 @@ fn search(pipe: &Path) -> (Vec<Process>, bool) {
 
     // In `cib-gen | sudo cibadmin`, only the command line and the process group of the reader are visible.
     let hidden = all.iter().filter(|process| {
-        process.is_hidden && process.group == own.group && !callers.contains(&process.id)
+        let may_read = process.id == own.parent || !callers.contains(&process.id);
+        process.is_hidden && process.group == own.group && may_read
     });
     readers.extend(hidden.cloned());
     (readers, is_idle)
@@ -129,6 +131,17 @@ impl Process {
             }
         }
         Some(process)
+    }
+
+    /// Returns whether a pipe is its standard input, or one of its arguments, such as `/dev/fd/63`.
+    fn is_given(&self, pipe: &Path) -> bool {
+        let words = self.words();
+        let mut numbers = words
+            .iter()
+            .filter_map(|word| Some(word.rsplit_once("/dev/fd/")?.1));
+        let is_pipe =
+            |number| fs::read_link(self.folder.join("fd").join(number)).is_ok_and(|it| it == pipe);
+        is_pipe("0") || numbers.any(is_pipe)
     }
 
     /// Returns its command line, split at spaces too.

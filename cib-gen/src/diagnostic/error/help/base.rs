@@ -27,7 +27,7 @@ pub(super) fn help(problem: &Problem) -> Option<String> {
         Problem::AmbiguousCharacter => {
             "use `--format patch`, or `--format xml` with `--output`, which keeps the encoding"
         }
-        Problem::GuestNode(_) => "remove the guest node from the specification",
+        Problem::GuestNode(_) => "remove the guest node from the guests to fence",
         Problem::NoWords { .. } => {
             "use the format `patch`, `xml` or `configuration`: they can express every change"
         }

@@ -50,11 +50,11 @@ fn help_with_names(problem: &Problem) -> Option<String> {
             )
         }
         Problem::Foreign { id, adoptable, .. } if !adoptable.is_empty() => format!(
-            "add `--adopt` to take over `{id}` and set {} (preview with `--adopt --diff`), or remove the guest from the specification",
+            "add `--adopt` to take over `{id}` and set {} (preview with `--adopt --diff`), or leave the guest out",
             prose_list(adoptable.iter().cloned(), "and")
         ),
         Problem::Foreign { id, .. } => format!(
-            "keep `{id}` and remove the guest from the specification, or remove `{id}` and its constraints first, unless it connects to an additional hypervisor"
+            "keep `{id}` and leave the guest out, or remove `{id}` and its constraints first, unless it connects to an additional hypervisor"
         ),
         Problem::OtherLayout { id, layout, .. } => format!(
             "set `layout = \"{}\"` for this hypervisor, or remove `{id}` and its constraints first",
@@ -110,7 +110,7 @@ pub(crate) fn safe_way(hazard: &Hazard) -> &str {
             "keep `no-quorum-policy` until corosync gives the survivors quorum; `cib-lint --live` checks the votes"
         }
         HazardKind::FencingLost => {
-            "keep a device for the node that another node can run, usually by listing it in the specification, or remove the node from the cluster first"
+            "keep a device for the node that another node can run, usually by listing it as a guest, or remove the node from the cluster first"
         }
         HazardKind::FailoverLost => {
             "first remove the colocation or order between the service and a fence device, which `cib-lint` reports"
