@@ -215,7 +215,10 @@ impl Cibadmin<'_> {
         self.arguments.iter().any(|word| {
             // Short options can be joined, as in `-Rp`.
             let is_short = word.starts_with('-') && !word.starts_with("--");
-            word.starts_with(long) || (is_short && word.contains(short))
+            // A long one can be abbreviated, as in `--repl`.
+            let name = word.split('=').next().unwrap_or_default();
+            (name.len() > "--".len() && long.starts_with(name))
+                || (is_short && word.contains(short))
         })
     }
 

@@ -43,7 +43,10 @@ pub(super) fn check(format: Format, pipeline: &Pipeline) -> Result<Option<Messag
         Ok(Some(false)) | Err(_) => return Ok(None),
         Ok(_) => "`cibadmin --query` shows a cluster with resources".to_owned(),
     };
-    if format == Format::Configuration || is_replaced || reader.is_some() || pipeline.has_ssh() {
+    // No tool loads JSON.
+    let may_be_loaded =
+        is_replaced || reader.is_some() || (pipeline.has_ssh() && format != Format::Json);
+    if format == Format::Configuration || may_be_loaded {
         return Err(refusal(reason, ADD_BASE));
     }
     let text = format!("{reason}, and this output ignores it: {ADD_BASE}");

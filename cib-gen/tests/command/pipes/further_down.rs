@@ -43,6 +43,7 @@ fn other_readers_get_only_a_warning() {
     }
     for pipeline in [
         "gen >new.xml",
+        "gen --format json | ssh log-host",
         "xml=$(gen); : cibadmin --replace --xml-pipe",
         "gen | cat | grep ssh",
         "gen --format crmsh | crm configure load update -",

@@ -91,6 +91,7 @@ fn every_way_to_cibadmin_is_checked() {
     for script in [
         pipe("--format configuration"),
         pipe("-o /dev/stdout"),
+        pipe("").replace("--replace", "--repl"),
         pipe("--force=gen/status-missing"),
         format!("gen --base - <base.xml | tee copy.xml | {REPLACE}"),
         format!("gen --base base.xml | timeout 60 env {REPLACE}"),
