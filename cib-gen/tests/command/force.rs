@@ -83,6 +83,6 @@ fn every_documented_id_can_be_forced() {
         .split('`')
         .filter(|it| it.starts_with("gen/"))
         .collect();
-    assert_eq!(ids.len(), 12);
+    assert_eq!(ids.len(), 13);
     assert!(ids.join(",").parse::<ForcedIds>().is_ok(), "{ids:?}");
 }

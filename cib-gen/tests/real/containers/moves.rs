@@ -67,6 +67,8 @@ fn changed_specification_fences_on_the_new_host() {
         status == 1 && table.contains("the node is online, but the domain `b` is shut off"),
         "{table}"
     );
+    // The cluster rejects a replacement while the returned node still reports its resources.
+    cluster.settle().unwrap();
     apply_spec(&cluster, "a", &new);
     let (status, table) = probe(&cluster, &new);
     assert_eq!(status, 0, "{table}");
