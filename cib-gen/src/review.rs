@@ -12,7 +12,7 @@ mod warnings;
 
 use cib_lint::compare::{CompareError, DiffReport};
 use cib_lint::fencing::FencingReport;
-use cib_lint::hazards::{ChangeReview, Hazard, HazardKind};
+use cib_lint::hazards::{ChangeReview, Hazard, HazardKind, StatedDelays};
 use cib_lint::{Config, Linter};
 use cib_model::value::DateTime;
 use cib_model::{SourceFile, Version};
@@ -276,13 +276,11 @@ fn is_refused(hazard: &Hazard, spec: &Spec) -> bool {
         .hypervisors
         .iter()
         .any(|hypervisor| hypervisor.parameter(AGENT_DELAY).is_some());
-    match hazard.kind {
-        // Either kind of delay says that the user has chosen the survivor.
-        HazardKind::SurvivorChanges => !(spec.states_delay() || states_agent_delay),
-        // It takes both kinds for the user's own delays to cancel each other out.
-        HazardKind::FenceRace => !(spec.states_delay() && states_agent_delay),
-        kind => kind.is_harm(),
-    }
+    hazard.is_refused(match (spec.states_delay(), states_agent_delay) {
+        (false, false) => StatedDelays::None,
+        (true, true) => StatedDelays::Both,
+        _ => StatedDelays::One,
+    })
 }
 
 fn to_note(hazard: Hazard) -> Note {

@@ -11,7 +11,7 @@
 //! let new = old.replace("nginx", "nginx meta target-role=Stopped");
 //! let (old, new) = (SourceFile::new("old.crm", old), SourceFile::new("new.crm", new));
 //! let report = DiffReport::new(&[old], &[new], &Linter::new(Config::standard()))?;
-//! assert_eq!(report.actions[0].action, "stop");
+//! assert_eq!(report.actions[0].action.name(), "stop");
 //! assert_eq!(report.outcome(&DiffGate::default()), Outcome::Failed);
 //! # Ok::<(), cib_lint::compare::CompareError>(())
 //! ```
@@ -20,41 +20,34 @@ pub(crate) mod brief;
 pub(crate) mod build;
 pub(crate) mod clusters;
 pub(crate) mod concerns;
-mod consequence;
+pub(crate) mod consequences;
 mod damage;
 mod error;
-mod failures;
-pub(crate) mod fencing;
 mod files;
-mod findings;
 mod gate;
-mod harms;
 mod json;
 mod labels;
-mod machines;
 pub(crate) mod markdown;
 mod notes;
 pub(crate) mod obstacle;
 mod outcomes;
 mod outdated;
-pub(crate) mod partition;
+#[cfg(feature = "cli")]
 mod patch_gate;
 pub(crate) mod plan;
 pub(crate) mod preconditions;
-pub(crate) mod quorum;
 mod reasons;
-mod regressions;
 mod rows;
 mod script;
 pub(crate) mod services;
 #[cfg(feature = "cli")]
 pub(crate) mod shared_machines;
 pub(crate) mod side;
-mod swap;
-pub(crate) mod taken_machines;
 mod terminal;
 
-use cib_model::secrets::Secrets;
+use cib_model::diff::{ActionKind, ObjectKind, PropertyKind, TrapKind};
+use consequences::gates::{ChangeGate, Reaction};
+pub use consequences::{Consequence, ConsequenceKind};
 pub use error::CompareError;
 pub use gate::{DiffGate, DiffResult};
 pub use json::json;
@@ -62,9 +55,10 @@ pub use json::json;
 pub(crate) use json::json_with_gate;
 pub use markdown::markdown;
 pub use plan::plan;
-use serde::Serialize;
+use serde::{Serialize, Serializer};
 pub use terminal::text;
 
+pub use crate::report::action::{Action, Cause};
 use crate::report::not_checked::NotChecked;
 
 /// The differences between two configurations, and their consequences.
@@ -89,8 +83,8 @@ pub struct DiffReport {
     pub known: bool,
     /// The reason why the actions could not be predicted.
     pub reason: Option<String>,
-    /// The state that the prediction starts from: `status` or `cold-start`.
-    pub start: Option<&'static str>,
+    /// The state that the prediction starts from.
+    pub start: Option<Start>,
     /// The objects that differ.
     pub changes: Vec<Change>,
     /// The differences in what Pacemaker and agents write themselves, and in ignored values. They are no drift.
@@ -104,8 +98,9 @@ pub struct DiffReport {
     pub after_maintenance: Option<DeferredActions>,
     /// The changes that do more than they seem to.
     pub traps: Vec<Trap>,
-    /// The outages that were not asked for, what is left unmanaged, the new findings, the nodes that lose fencing, and the failures with a worse outcome.
-    pub worse: Vec<Consequence>,
+    /// All that any gate can object to. The formats list only what is [`worse`](Self::worse).
+    #[serde(rename = "worse", serialize_with = "consequences::serialize_listed")]
+    pub(crate) consequences: Vec<Consequence>,
     /// The solved findings, the nodes that gain fencing, and the failures with a better outcome.
     pub better: Vec<Consequence>,
     /// The nodes whose fencing the new files no longer show. They make the outcome unknown, and fail no gate.
@@ -126,24 +121,29 @@ pub struct DiffReport {
     has_assumptions: bool,
     /// The nodes whose fencing switches another machine.
     #[serde(skip)]
-    pub(crate) retargets: Vec<machines::Retarget>,
+    pub(crate) retargets: Vec<consequences::machines::Retarget>,
     #[serde(skip)]
-    pub(crate) swap: Option<swap::Swap>,
+    pub(crate) swap: Option<consequences::swap::Swap>,
     /// Whether the new side is a script.
     #[serde(skip)]
     is_script: bool,
-    /// The descriptions of the outages that the change asks for. The others are in `worse`.
-    #[serde(skip)]
-    requested_outages: Vec<String>,
-    /// The new warnings about a temporary state, such as a standby. They fail the lint, but no comparison.
-    #[serde(skip)]
-    state_warnings: Vec<Consequence>,
     /// Empty in the review of [hazards](crate::hazards), where any restart thus counts as a disruption.
     #[serde(skip)]
     pub(crate) services: services::Services,
     /// Set if the configuration has changed, but its effect is not predicted.
     #[serde(skip)]
     pub(crate) obstacle: Option<obstacle::Obstacle>,
+}
+
+/// The state that a prediction starts from.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum Start {
+    /// The status section of the old configuration.
+    Status,
+    /// The places at which the resources run after all nodes have started.
+    ColdStart,
 }
 
 /// The actions that a change causes once Pacemaker manages all nodes and resources again.
@@ -164,8 +164,8 @@ pub struct DeferredActions {
 pub struct Change {
     /// The way in which it differs.
     pub change: ChangeKind,
-    /// The kind of the object, such as `primitive` or `cluster options`.
-    pub object: &'static str,
+    /// The kind of the object.
+    pub object: Object,
     /// The id, or the name of a node. Empty for options and defaults.
     pub id: String,
     /// The old id of a renamed object.
@@ -176,6 +176,35 @@ pub struct Change {
     pub line: Option<u32>,
     /// The properties that differ.
     pub properties: Vec<Property>,
+}
+
+/// The kind of the object in a [`Change`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Object {
+    /// A part of the CIB.
+    InCib(ObjectKind),
+    /// A related file, such as `corosync.conf`.
+    File,
+    /// A whole cluster.
+    Cluster,
+}
+
+impl std::fmt::Display for Object {
+    /// Writes a name such as `primitive` or `cluster options`.
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(match self {
+            Self::InCib(kind) => kind.name(),
+            Self::File => "file",
+            Self::Cluster => "cluster",
+        })
+    }
+}
+
+impl Serialize for Object {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_str(self)
+    }
 }
 
 /// The way in which an object or a property differs.
@@ -199,8 +228,9 @@ pub enum ChangeKind {
 pub struct Property {
     /// The way in which it differs.
     pub change: ChangeKind,
-    /// One of `definition`, `parameter`, `meta`, `utilization` and `operation`.
-    pub kind: &'static str,
+    /// The kind.
+    #[serde(serialize_with = "json::serialize_property_kind")]
+    pub kind: PropertyKind,
     /// The name.
     pub name: String,
     /// The old value. `None` if it was not set, or is secret.
@@ -213,144 +243,58 @@ pub struct Property {
     pub line: Option<u32>,
 }
 
-/// An action on one resource.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
-pub struct Action {
-    /// The id of the primitive.
-    pub resource: String,
-    /// The instance number, for unique clones only.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub instance: Option<u32>,
-    /// One of `start`, `stop`, `restart`, `reload`, `move`, `migrate`, `promote` and `demote`.
-    pub action: &'static str,
-    /// The node on which the resource runs before. `None` for a start.
-    pub from: Option<String>,
-    /// The node on which the resource runs afterwards. `None` for a stop.
-    pub to: Option<String>,
-    /// Whether the action stops, moves or demotes something that runs.
-    pub disruptive: bool,
-    /// Whether a change concerns this resource itself. Otherwise the action is a side effect.
-    pub direct: bool,
-    /// The last link of the chain, such as `comes after fs-data in the group db`. Empty for a direct action, and if
-    /// the cause is not known.
-    pub reason: String,
-    /// The resources through which the effect spreads, starting with the one that was changed.
-    pub chain: Vec<String>,
-    /// The changes that cause the action.
-    pub causes: Vec<Cause>,
-    /// The line of the responsible command in a script. `None` unless its steps differ from applying it at once.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub step: Option<u32>,
-    /// The position among all actions, in the order in which they complete.
-    #[serde(skip)]
-    pub(crate) sequence: usize,
-}
-
-/// A change, or one property of it, that causes an action.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
-pub struct Cause {
-    /// An index into [`DiffReport::changes`].
-    pub change: usize,
-    /// An index into [`Change::properties`]. `None` if the object as a whole is the cause.
-    pub property: Option<usize>,
-}
-
 /// An action on a node.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct NodeAction {
     /// The node.
     pub node: String,
-    /// The action: `fence`, `unfence` or `stop`.
-    pub action: &'static str,
+    /// The action.
+    pub action: NodeActionKind,
     /// The changed fence device that causes an unfencing. Otherwise empty.
     pub device: String,
+}
+
+/// The kind of a [`NodeAction`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum NodeActionKind {
+    /// Pacemaker fences the node.
+    Fence,
+    /// Pacemaker gives it access to the shared storage again.
+    Unfence,
+    /// A script stops the cluster software on it.
+    Stop,
+}
+
+impl NodeActionKind {
+    /// Returns the verb, such as `fence`.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Fence => "fence",
+            Self::Unfence => "unfence",
+            Self::Stop => "stop",
+        }
+    }
 }
 
 /// A change with a surprising effect.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct Trap {
-    /// The kind, such as `renamed-address`.
-    pub kind: &'static str,
+    /// The kind.
+    #[serde(serialize_with = "json::serialize_trap_kind")]
+    pub kind: TrapKind,
     /// An index into [`DiffReport::changes`].
     pub change: usize,
     /// The effect.
     pub message: String,
     /// The safe way to reach the same goal.
     pub help: String,
-    /// The node that is fenced, for the kind `node-fenced`.
+    /// The node that is fenced, for [`TrapKind::NodeFenced`].
     #[serde(skip_serializing_if = "Option::is_none")]
     pub node: Option<String>,
-}
-
-/// Something that is worse or better with the new configuration.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
-pub struct Consequence {
-    /// One of `outage`, `interruption`, `manual-stop`, `unmanaged`, `replication`, `finding`, `fencing`, `fallback`, `quorum`,
-    /// `fenced-node`, `failure` and `node-at-risk`.
-    pub kind: &'static str,
-    /// The description.
-    pub message: String,
-    /// The rule of a finding.
-    pub rule: Option<&'static str>,
-    /// The severity of a finding.
-    pub severity: Option<&'static str>,
-    /// The severity that the lint shows for a finding, if that is higher.
-    #[serde(skip)]
-    raised_severity: Option<&'static str>,
-    /// The id of the subject of a finding.
-    #[serde(skip)]
-    pub subject: Option<String>,
-    /// The nodes whose fencing changes, that are fenced, or that a finding is about.
-    pub nodes: Vec<String>,
-    /// For nodes whose fencing is worse, the [rules](crate::NodeVerdict::rules) of their new verdicts.
-    pub rules: Vec<&'static str>,
-    #[serde(skip)]
-    weight: Weight,
-    #[serde(skip)]
-    listing: Listing,
-}
-
-/// The way in which a review shows a consequence.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Weight {
-    /// A finding of the review, or a warning about a whole service, says the same.
-    Reported,
-    /// It is an effect without a warning, such as a failback.
-    Minor,
-    Warning,
-}
-
-/// The way in which the text and Markdown formats list a consequence. JSON and plans have each on its own.
-#[derive(Debug, Clone, PartialEq, Eq)]
-enum Listing {
-    Alone,
-    /// This sentence describes the failures of several members of a group, and replaces their messages.
-    ForGroup(String),
-    /// The finding also stands for one of this rule.
-    WithRule(&'static str),
-    /// The line of another consequence covers this one.
-    Covered,
-}
-
-impl Consequence {
-    fn about(self, nodes: Vec<String>) -> Self {
-        Self { nodes, ..self }
-    }
-
-    fn redact(&mut self, secrets: &Secrets<'_>) {
-        secrets.hide_in_message(&mut self.message);
-        if let Listing::ForGroup(sentence) = &mut self.listing {
-            secrets.hide_in_message(sentence);
-        }
-        for name in self.nodes.iter_mut().chain(&mut self.subject) {
-            secrets.hide_in_value(name);
-        }
-    }
 }
 
 impl DiffReport {
@@ -378,7 +322,7 @@ impl DiffReport {
     /// not [`known`](Self::known). A fence device counts only if it ends up stopped, unfences a node, or switches another machine.
     /// [`outcome`](Self::outcome) is the complete answer.
     pub fn is_disruptive(&self) -> bool {
-        self.shows_disruption() || !self.is_predicted()
+        self.may_fail(ChangeGate::Disruption)
     }
 
     /// Returns whether the actions are known, including those after a maintenance.
@@ -390,23 +334,15 @@ impl DiffReport {
                 .is_none_or(|later| later.reason.is_none())
     }
 
-    fn shows_disruption(&self) -> bool {
-        let disrupts = |actions: &[Action], fencing: &[NodeAction]| {
-            let mut disruptive = actions.iter().filter(|action| action.disruptive);
-            !fencing.is_empty() || disruptive.any(|action| !self.is_harmless(action))
-        };
-        let later = self.after_maintenance.as_ref();
-        disrupts(&self.actions, &self.fencing)
-            || later.is_some_and(|later| disrupts(&later.actions, &later.fencing))
-            || !self.traps.is_empty()
-            || self.has_manual_stops()
-            || self.switches_other_machine()
+    /// Returns whether a gate fails for a consequence, or because one cannot be ruled out.
+    fn may_fail(&self, gate: ChangeGate) -> bool {
+        self.fails(gate) || self.with_reaction(gate, Reaction::Doubt).next().is_some()
     }
 
     /// Returns whether an action only starts, restarts, moves or renames a fence device.
     fn is_harmless(&self, action: &Action) -> bool {
         let is_stop = match self.own_change(action) {
-            _ if action.action != "stop" => false,
+            _ if action.action != ActionKind::Stop => false,
             Some(ChangeKind::Renamed) => false,
             Some(ChangeKind::Removed) => true,
             _ => self.services.stopped.contains(&action.resource),
@@ -425,25 +361,9 @@ impl DiffReport {
         Some(own?.change)
     }
 
-    /// Returns whether a node is fenced through another machine, and no allow accepts that.
-    fn switches_other_machine(&self) -> bool {
-        let is_accepted = |node| self.swap.as_ref().is_some_and(|swap| swap.accepts(node));
-        self.retargets
-            .iter()
-            .any(|retarget| !is_accepted(&retarget.node))
-    }
-
-    fn has_manual_stops(&self) -> bool {
-        self.worse.iter().any(|it| it.kind == "manual-stop")
-    }
-
     /// Returns whether anything gets worse, or may do so because the actions are not [`known`](Self::known). A new
     /// finding of the severity `info` does not count. [`outcome`](Self::outcome) is the complete answer.
     pub fn is_regression(&self) -> bool {
-        self.shows_regression() || !self.is_predicted()
-    }
-
-    fn shows_regression(&self) -> bool {
-        self.worse.iter().any(|it| it.severity != Some("info"))
+        self.may_fail(ChangeGate::Regression)
     }
 }

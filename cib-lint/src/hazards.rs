@@ -15,28 +15,24 @@
 //! # Ok::<(), cib_lint::compare::CompareError>(())
 //! ```
 
-mod fenced_nodes;
-mod next_failure;
-mod services;
-
 use std::{fmt, slice};
 
+use cib_model::SourceFile;
 use cib_model::diff::{Diff, Fragment};
-use cib_model::internal::{FailoverCheck, Phase, Prediction, StableSort as _, predictions};
-use cib_model::value::DateTime;
-use cib_model::{Cluster, SourceFile};
-use cib_rules::internal::ids;
+use cib_model::internal::{FailoverCheck, StableSort as _};
 use serde::Serialize;
 
-use crate::compare::build::{self, Comparison};
+pub use crate::compare::consequences::gates::StatedDelays;
+use crate::compare::consequences::gates::{ChangeGate, Reaction, reaction};
+use crate::compare::consequences::splits::RACE_RULES;
+use crate::compare::services::Services;
 use crate::compare::side::{NewSide, Side};
-use crate::compare::{CompareError, DiffReport, partition, taken_machines};
+use crate::compare::{CompareError, Consequence, ConsequenceKind, DiffReport, build};
 use crate::linter::Linter;
-use crate::linter::analysis::{AnalysedFile, after_maintenance};
+use crate::linter::analysis::AnalysedFile;
 
-/// The maximum number of services that a message names.
-const MAX_NAMES: usize = 6;
-const RACE_RULES: [&str; 2] = [ids::FENCE_RACE, ids::FENCE_DELAYS_EQUAL];
+/// The gate of a program that has chosen the fencing delays itself, so that another survivor is no harm, but a race is.
+const ANY_PROGRAM: ChangeGate = ChangeGate::Merge(StatedDelays::One);
 
 /// The result of reviewing a change.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -60,20 +56,52 @@ pub struct Hazard {
     pub node: Option<String>,
     /// The way to avoid the hazard, if the state of the cluster causes it.
     pub help: Option<String>,
+    #[serde(skip)]
+    consequence: ConsequenceKind,
 }
 
 impl Hazard {
     /// Returns the hazard of a change that cannot be predicted, such as after a [`CompareError`].
     pub fn unpredicted(reason: &dyn fmt::Display) -> Self {
-        HazardKind::Unpredicted.with_message(format!(
-            "the effect on running services is not checked, because {reason}"
-        ))
+        Self::new(HazardKind::Unpredicted, &Consequence::unpredicted(reason))
     }
 
-    /// Returns whether an earlier phase already has this hazard.
+    fn new(kind: HazardKind, consequence: &Consequence) -> Self {
+        let message = consequence.explanation.as_ref();
+        let is_fenced = matches!(
+            kind,
+            HazardKind::OnlineNodeFenced
+                | HazardKind::LostNodeFenced
+                | HazardKind::FencingImpossible
+        );
+        Self {
+            kind,
+            message: message.unwrap_or(&consequence.message).clone(),
+            node: consequence.nodes.first().filter(|_| is_fenced).cloned(),
+            help: consequence.help.clone(),
+            consequence: consequence.kind,
+        }
+    }
+
+    /// Returns whether a program should refuse the change unless the user insists. The other hazards get a warning.
+    pub fn is_harm(&self) -> bool {
+        self.reaction(ANY_PROGRAM) == Reaction::Fail
+    }
+
+    /// Like [`is_harm`](Self::is_harm), for a specification of cib-gen.
+    #[doc(hidden)]
+    pub fn is_refused(&self, delays: StatedDelays) -> bool {
+        self.reaction(ChangeGate::Merge(delays)) == Reaction::Fail
+    }
+
+    pub(crate) fn reaction(&self, gate: ChangeGate) -> Reaction {
+        reaction(gate, self.consequence)
+    }
+
+    /// Returns whether an earlier hazard says enough.
     fn repeats(&self, earlier: &Self) -> bool {
         match self.kind {
-            HazardKind::Unpredicted => earlier.kind == self.kind,
+            HazardKind::Unpredicted | HazardKind::FailoverLost => earlier.kind == self.kind,
             _ => self.node.is_some() && self.node == earlier.node,
         }
     }
@@ -126,29 +154,47 @@ impl fmt::Display for HazardKind {
 }
 
 impl HazardKind {
-    /// Returns whether a program should refuse the change unless the user insists. The other kinds get a warning.
-    pub fn is_harm(self) -> bool {
-        matches!(
-            self,
-            Self::OnlineNodeFenced
-                | Self::ServiceStops
-                | Self::FencingLost
-                | Self::FenceRace
-                | Self::FailoverLost
-                | Self::FencingImpossible
-                | Self::QuorumLost
-                | Self::NoQuorum
-                | Self::MachineOfAnotherNode
-        )
-    }
+    /// Returns the name of a consequence, if `--fix` or cib-gen reacts to it.
+    fn of(kind: ConsequenceKind) -> Option<Self> {
+        use ConsequenceKind as Kind;
 
-    fn with_message(self, message: String) -> Hazard {
-        Hazard {
-            kind: self,
-            message,
-            node: None,
-            help: None,
-        }
+        Some(match kind {
+            Kind::OnlineNodeFenced => Self::OnlineNodeFenced,
+            Kind::ServiceStops => Self::ServiceStops,
+            Kind::FencingLost => Self::FencingLost,
+            Kind::FenceRace => Self::FenceRace,
+            Kind::SurvivorChanges => Self::SurvivorChanges,
+            Kind::MachineChanges | Kind::MachineRepaired => Self::MachineChanges,
+            Kind::LostNodeFenced => Self::LostNodeFenced,
+            Kind::ServiceMoves => Self::ServiceMoves,
+            Kind::Unpredicted | Kind::FailuresUnpredicted => Self::Unpredicted,
+            Kind::FailoverLost => Self::FailoverLost,
+            Kind::FencingImpossible => Self::FencingImpossible,
+            Kind::QuorumLost => Self::QuorumLost,
+            Kind::QuorumUnknown => Self::QuorumUnknown,
+            Kind::FallbackLost => Self::FallbackLost,
+            Kind::NoQuorum => Self::NoQuorum,
+            Kind::MachineOfAnotherNode => Self::MachineOfAnotherNode,
+            Kind::Outage
+            | Kind::RequestedOutage
+            | Kind::OutageBetweenSteps
+            | Kind::Separation
+            | Kind::ManualStop
+            | Kind::Unmanaged
+            | Kind::OutdatedData
+            | Kind::Disruption
+            | Kind::SideEffect
+            | Kind::NodeMayBeFenced
+            | Kind::NodeAtRisk
+            | Kind::RecoveryLost
+            | Kind::WorseFailure
+            | Kind::MinorFailure
+            | Kind::NewError
+            | Kind::NewWarning
+            | Kind::NewInfo
+            | Kind::TemporaryState
+            | Kind::NeverRun => return None,
+        })
     }
 }
 
@@ -162,7 +208,7 @@ impl ChangeReview {
     ) -> Result<Self, CompareError> {
         build::load(old, new, NewSide::Change, linter, |old, new| {
             let diff = compare(old, new, FailoverCheck::Constraints, linter)?;
-            Ok(Self::of_sides(old, new, diff, linter))
+            Ok(Self::of_sides(old, new, &diff, ANY_PROGRAM, linter))
         })
     }
 
@@ -172,6 +218,7 @@ impl ChangeReview {
         [old, new]: [&AnalysedFile; 2],
         related: &[SourceFile],
         diff: Option<Diff>,
+        gate: ChangeGate,
         linter: &Linter,
     ) -> Result<Self, CompareError> {
         // The user may have selected other rules than those that find a race.
@@ -194,49 +241,49 @@ impl ChangeReview {
                     Some(diff) => diff,
                     None => compare(old, new, FailoverCheck::AllChanges, linter)?,
                 };
-                Ok(Self::of_sides(old, new, diff, linter))
+                Ok(Self::of_sides(old, new, &diff, gate, linter))
             },
         )
     }
 
-    fn of_sides(old: &Side<'_, '_>, new: &Side<'_, '_>, diff: Diff, linter: &Linter) -> Self {
-        // Without a time, no failure has expired.
-        let now = linter
-            .config()
-            .now
-            .unwrap_or(DateTime::from_epoch_seconds(0));
-        let comparison = Comparison::new(old, new, diff, linter);
-
-        let clusters = [old.project.cluster, new.project.cluster];
-        let mut hazards = next_failure::find(&comparison, clusters[0]);
-        for prediction in predictions(&comparison.diff) {
-            let find =
-                |clusters: [&Cluster<'_>; 2]| in_phase(&comparison, prediction, clusters, now);
-            let mut found = match prediction.phase {
-                Phase::AfterMaintenance => after_maintenance(clusters, linter.config(), find),
-                Phase::Now | Phase::WithAllNodes => find(clusters),
-            };
-            found.retain(|hazard| !hazards.iter().any(|earlier| hazard.repeats(earlier)));
-            hazards.append(&mut found);
+    fn of_sides(
+        old: &Side<'_, '_>,
+        new: &Side<'_, '_>,
+        diff: &Diff,
+        gate: ChangeGate,
+        linter: &Linter,
+    ) -> Self {
+        let comparison =
+            DiffReport::of_diff(old, new, diff, Services::default(), Some(gate), linter);
+        let mut hazards: Vec<Hazard> = Vec::new();
+        for consequence in &comparison.consequences {
+            if reaction(gate, consequence.kind) != Reaction::Pass
+                && let Some(kind) = HazardKind::of(consequence.kind)
+                && let hazard = Hazard::new(kind, consequence)
+                && !hazards.iter().any(|earlier| hazard.repeats(earlier))
+            {
+                hazards.push(hazard);
+            }
         }
 
-        hazards.extend(of_partition_and_machines(clusters));
+        // Nodes without quorum neither fence nor recover anything, and no device or constraint changes that.
+        if hazards.iter().any(|it| it.kind == HazardKind::QuorumLost) {
+            hazards.retain(|it| {
+                !matches!(it.kind, HazardKind::FencingLost | HazardKind::FailoverLost)
+            });
+        }
         // In a partition without quorum, the advice for any other hazard could be followed on the wrong side.
-        hazards.stable_sort_by_key(|Hazard { kind, .. }| {
-            (*kind != HazardKind::NoQuorum, !kind.is_harm(), *kind)
+        hazards.stable_sort_by_key(|it| {
+            (
+                it.kind != HazardKind::NoQuorum,
+                !it.is_harm(),
+                it.kind,
+                it.node.clone(),
+            )
         });
-        for hazard in &mut hazards {
-            for text in hazard.help.iter_mut().chain([&mut hazard.message]) {
-                new.project.secrets.hide_in_message(text);
-            }
-            if let Some(node) = &mut hazard.node {
-                new.project.secrets.hide_in_value(node);
-            }
-        }
-
         Self {
             hazards,
-            comparison: comparison.report,
+            comparison,
         }
     }
 }
@@ -250,46 +297,6 @@ fn compare(
     let mut options = linter.config().diff_options();
     failovers.limit(&mut options);
     old.compare(new, &old.with_files(new, options))
-}
-
-fn of_partition_and_machines([old, new]: [&Cluster<'_>; 2]) -> Vec<Hazard> {
-    let mut hazards = Vec::new();
-    if let Some((risk, advice)) = partition::describe_risk(old) {
-        hazards.push(Hazard {
-            help: Some(advice),
-            ..HazardKind::NoQuorum.with_message(risk)
-        });
-    }
-    for taken in taken_machines::find(old, new) {
-        hazards.push(Hazard {
-            help: Some(taken_machines::ADVICE.to_owned()),
-            ..HazardKind::MachineOfAnotherNode.with_message(taken.to_string())
-        });
-    }
-    hazards
-}
-
-/// Returns the hazards of what the cluster does in one phase, without any further failure.
-fn in_phase(
-    comparison: &Comparison,
-    prediction: Prediction<'_>,
-    clusters: [&Cluster<'_>; 2],
-    now: DateTime,
-) -> Vec<Hazard> {
-    let [old, _] = clusters;
-    let mut hazards = Vec::new();
-    if prediction.phase != Phase::WithAllNodes {
-        hazards = fenced_nodes::find(comparison, prediction, clusters, now);
-    }
-    match prediction.effects {
-        Ok(effects) => hazards.extend(services::find(effects, prediction.phase, clusters, now)),
-        // A cluster that lists no nodes has never run.
-        Err(_) if old.nodes().is_none() && old.node_statuses().is_empty() => {}
-        Err(reason) => hazards.push(Hazard::unpredicted(
-            &prediction.phase.qualify(&reason.reason),
-        )),
-    }
-    hazards
 }
 
 #[cfg(test)]

@@ -1,5 +1,6 @@
 //! The files and findings of a lint. A [`Report`] has a [`FileReport`] for each file, and that has its [`ReportedFinding`]s.
 
+pub(crate) mod action;
 mod causes;
 pub(crate) mod core_outcome;
 pub(crate) mod core_reason;

@@ -81,9 +81,9 @@ pub use monitoring::{Verdict, nagios, prometheus};
 use serde::Serialize;
 pub use terminal::text;
 
-use crate::compare::Action;
 use crate::drill::PlacedInstance;
 use crate::probe::report::ProbeReport;
+use crate::report::action::Action;
 use crate::report::not_checked::NotChecked;
 use crate::report::outcome::Outcome;
 

@@ -75,7 +75,7 @@ pub(super) fn relevant_findings(
     };
     let new_findings: HashSet<_> = comparison
         .iter()
-        .flat_map(|report| &report.worse)
+        .flat_map(|report| report.worse())
         .filter_map(|it| it.rule.zip(it.subject.as_ref()))
         .collect();
     let concerned = |finding: &&ReportedFinding| {

@@ -288,7 +288,7 @@ impl<'r> Hazards<'r> {
 
         let mut entries: Vec<(&Hazard, Message)> = Vec::new();
         for hazard in hazards {
-            let help = if hazard.kind.is_harm() {
+            let help = if hazard.is_harm() {
                 Some(safe_way(hazard))
             } else {
                 hazard.help.as_deref()

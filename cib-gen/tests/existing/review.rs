@@ -142,8 +142,8 @@ fn disabled_device_causes_no_fence_race() {
     let result = reviewed(&spec(&["a", "b"]), &running(ON, &disabled, "")).unwrap();
     assert_eq!(result.safety, Safety::Harmless);
     // Enabling the device would cause one.
-    let worse = result.comparison.unwrap().worse;
-    assert!(worse.iter().any(|new| new.rule == Some("fence-race")));
+    let comparison = result.comparison.unwrap();
+    assert!(comparison.worse().any(|new| new.rule == Some("fence-race")));
 }
 
 #[test]

@@ -3,12 +3,16 @@
 use std::collections::BTreeSet;
 use std::io::{self, Write};
 
+use cib_model::diff::ActionKind;
 use cib_model::internal::{Phase, StableSort as _};
 use cib_model::text::quote_value;
 
 use super::concerns::PROBE_ADVICE;
 use super::markdown::labelled;
-use super::{Action, Cause, ChangeKind, DiffReport, NodeAction, Weight, reasons, rows, script};
+use super::{
+    Action, Cause, ChangeKind, ConsequenceKind, DiffReport, NodeAction, NodeActionKind, Start,
+    reasons, rows, script,
+};
 use crate::report::not_checked::NotChecked;
 use crate::report::objects::quoted_names;
 
@@ -47,7 +51,7 @@ impl DiffReport {
 
     /// Returns whether the nodes on which the resources run are only a guess.
     fn lacks_status(&self) -> bool {
-        self.start == Some("cold-start")
+        self.start == Some(Start::ColdStart)
     }
 
     /// Returns whether a start follows from the end of a maintenance, and no status shows the resource as stopped. It
@@ -60,7 +64,7 @@ impl DiffReport {
                 matches!(name, "maintenance" | "maintenance-mode" | "is-managed")
             })
         };
-        action.action == "start"
+        action.action == ActionKind::Start
             && self.lacks_status()
             && !action.causes.is_empty()
             && action.causes.iter().all(is_about_management)
@@ -101,16 +105,14 @@ impl DiffReport {
 
     /// Returns the failures that end a little worse, as with a failback. They get no warning.
     pub(crate) fn minor_consequences(&self) -> Vec<String> {
-        let mut worse = self.worse.clone();
-        worse.retain(|other| other.weight == Weight::Minor);
-        rows::list_consequences(&worse, "new")
+        rows::list_consequences(self.of_kind(ConsequenceKind::MinorFailure), "new")
     }
 
     /// Returns the nodes that Pacemaker fences, now or when the maintenance ends.
     pub(super) fn fenced_nodes(&self) -> impl Iterator<Item = &String> {
         let later = self.after_maintenance.iter().flat_map(|all| &all.fencing);
         let actions = self.fencing.iter().chain(later);
-        let fencings = actions.filter(|action| action.action == "fence");
+        let fencings = actions.filter(|action| action.action == NodeActionKind::Fence);
         fencings.map(|action| &action.node)
     }
 
@@ -170,7 +172,8 @@ impl DiffReport {
 
         let mut clauses = Vec::new();
         let fenced = fencing.iter().filter(|action| {
-            action.action == "fence" && !self.services.added_nodes.contains(&action.node)
+            action.action == NodeActionKind::Fence
+                && !self.services.added_nodes.contains(&action.node)
         });
         let fenced: Vec<_> = fenced.map(|action| action.node.clone()).collect();
         if !fenced.is_empty() {
@@ -191,18 +194,18 @@ impl DiffReport {
 
         let id = &action.resource;
         let verb = match (action.action, self.own_change(action)) {
-            ("stop", Some(ChangeKind::Renamed)) => "renames",
+            (ActionKind::Stop, Some(ChangeKind::Renamed)) => "renames",
             (_, Some(ChangeKind::Renamed)) => return None,
-            ("stop", Some(ChangeKind::Removed)) => "deletes",
-            ("stop", _) if self.services.stopped.contains(id) => "stops",
-            ("stop", _) => "stops instances of",
-            ("start", _) if self.may_already_run(action) => "may start",
-            ("move" | "migrate", _) if self.lacks_status() => MAY_MOVE,
-            ("demote", _) if is_switchover(action, actions) && self.lacks_status() => {
+            (ActionKind::Stop, Some(ChangeKind::Removed)) => "deletes",
+            (ActionKind::Stop, _) if self.services.stopped.contains(id) => "stops",
+            (ActionKind::Stop, _) => "stops instances of",
+            (ActionKind::Start, _) if self.may_already_run(action) => "may start",
+            (ActionKind::Move | ActionKind::Migrate, _) if self.lacks_status() => MAY_MOVE,
+            (ActionKind::Demote, _) if is_switchover(action, actions) && self.lacks_status() => {
                 MAY_MOVE_PROMOTION
             }
-            ("demote", _) if is_switchover(action, actions) => MOVES_PROMOTION,
-            (verb, _) => &format!("{verb}s"),
+            (ActionKind::Demote, _) if is_switchover(action, actions) => MOVES_PROMOTION,
+            (kind, _) => &format!("{}s", kind.name()),
         };
         Some(if self.services.is_fence_device(id) {
             format!("{verb} fence device")
@@ -240,7 +243,7 @@ impl DiffReport {
         let service = |action: &Action| {
             (
                 self.services.service_of(&action.resource).to_owned(),
-                action.action,
+                action.action.name(),
             )
         };
         actions.stable_sort_by_key(|action| (service(action), action.sequence));
@@ -249,9 +252,13 @@ impl DiffReport {
             .collect();
         groups.stable_sort_by_key(|group| group[0].sequence);
 
-        let of_nodes = fencing
-            .iter()
-            .map(|action| format!("{} node {}", action.action, quote_value(&action.node)));
+        let of_nodes = fencing.iter().map(|action| {
+            format!(
+                "{} node {}",
+                action.action.name(),
+                quote_value(&action.node)
+            )
+        });
         let mut lines: Vec<_> = of_nodes.collect();
         for group in groups {
             let first = group[0];
@@ -260,7 +267,9 @@ impl DiffReport {
                 .list(group.iter().map(|action| &action.resource));
             let place = if !self.lacks_status() {
                 describe_nodes(group)
-            } else if first.action == "stop" && !self.services.stopped.contains(&first.resource) {
+            } else if first.action == ActionKind::Stop
+                && !self.services.stopped.contains(&first.resource)
+            {
                 " on some nodes".to_owned()
             } else {
                 String::new()
@@ -269,7 +278,10 @@ impl DiffReport {
             let subject = is_single.then_some(first.resource.as_str());
             let reason = reasons::describe_reason(self, first, subject);
             let colon = if reason.is_empty() { "" } else { ": " };
-            lines.push(format!("{} {names}{place}{colon}{reason}", first.action));
+            lines.push(format!(
+                "{} {names}{place}{colon}{reason}",
+                first.action.name()
+            ));
         }
         lines
     }
@@ -296,7 +308,10 @@ impl DiffReport {
         if !self.unfollowed.is_empty() {
             notes.push(format!("not followed: {}", script::names(&self.unfollowed)));
         }
-        let has_moves = self.actions.iter().any(|action| action.action == "move");
+        let has_moves = self
+            .actions
+            .iter()
+            .any(|action| action.action == ActionKind::Move);
         if !self.possible_moves().is_empty() || (self.lacks_status() && has_moves) {
             notes.push("the files have no status section, so what moves depends on where the resources run".to_owned());
         }
@@ -328,7 +343,7 @@ impl DiffReport {
 /// Returns whether another node is promoted in place of the demoted one.
 fn is_switchover(demotion: &Action, actions: &[Action]) -> bool {
     actions.iter().any(|other| {
-        other.action == "promote"
+        other.action == ActionKind::Promote
             && other.resource == demotion.resource
             && other.to != demotion.from
     })

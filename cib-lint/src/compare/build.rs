@@ -3,7 +3,7 @@
 use std::cell::Cell;
 use std::collections::BTreeMap;
 
-use cib_model::diff::{self, Diff, PropertyKind};
+use cib_model::diff::{self, Diff};
 use cib_model::input::Translation;
 use cib_model::internal::{
     CrmContext, NewStatus, Phase, Play, apply_new_status, outage_preconditions, predictions,
@@ -12,21 +12,18 @@ use cib_model::internal::{
 use cib_model::secrets::Secrets;
 use cib_model::{SourceFile, Span};
 
-use super::CompareError;
+use super::consequences::findings::raise_severities;
+use super::consequences::gates::ChangeGate;
+use super::consequences::{Evidence, regressions};
 use super::files::changed_files;
-use super::findings::raise_severities;
 use super::notes::Notes;
 use super::obstacle::Obstacle;
-use super::quorum::QuorumChange;
-use super::regressions::Regressions;
 use super::services::Services;
 use super::side::{NewSide, Side};
-use super::swap::Swap;
 use super::{
-    Action, Cause, Change, ChangeKind, DeferredActions, DiffReport, NodeAction, Property, Trap,
-    damage, harms, outdated, regressions, script,
+    Action, Cause, Change, ChangeKind, CompareError, DeferredActions, DiffReport, NodeAction,
+    NodeActionKind, Object, Property, Start, Trap, damage, outdated, script,
 };
-use crate::fencing::FencingReport;
 use crate::linter::Linter;
 use crate::linter::analysis::AnalysedFile;
 use crate::linter::project::{Loader, Project, cibs, ensure_comparable};
@@ -72,20 +69,15 @@ impl DiffReport {
             }
 
             let services = Services::new(&diff, &preconditions, before, new.project);
-            let mut report = Comparison::new(old, new, diff, linter).report;
-            report.services = services;
+            let mut report = Self::of_diff(old, new, &diff, services, None, linter);
             report.obstacle = Obstacle::of(&report, new.project);
             report.add_new_status(new_status, &new.project.secrets);
-            if let Some((swap, open)) = Swap::find(old.project, new.project, linter) {
-                report
-                    .notes
-                    .extend(open.as_ref().map(|_| swap.help.clone()));
-                report.worse.extend(open);
-                report.swap = Some(swap);
+            if let Some(swap) = report.swap.as_ref().filter(|swap| swap.excuse.is_none()) {
+                report.notes.push(swap.help.clone());
             }
             // A review shows the findings of its own lint.
             if kind != NewSide::Reviewed {
-                raise_severities(&mut report.worse, || new.review(old, linter));
+                raise_severities(&mut report.consequences, || new.review(old, linter));
                 raise_severities(&mut report.better, || old.review(new, linter));
             }
             Ok(report)
@@ -116,40 +108,21 @@ impl DiffReport {
         self.remarks.push(note.clone());
         self.notes.push(note);
     }
-}
 
-/// A report, with the results from which it was built.
-pub(crate) struct Comparison {
-    pub(crate) report: DiffReport,
-    pub(crate) diff: Diff,
-    /// The old and the new fencing, if both are known.
-    pub(crate) fencing: Option<(FencingReport, FencingReport)>,
-    pub(crate) quorum: Option<QuorumChange>,
-    /// The help of the findings that explain a loss of quorum in the new configuration.
-    pub(crate) advice_for_votes: Option<String>,
-}
-
-impl Comparison {
-    pub(crate) fn new(old: &Side<'_, '_>, new: &Side<'_, '_>, diff: Diff, linter: &Linter) -> Self {
-        let regressions = regressions::find(old, new, &diff, linter);
+    /// `writer` is the gate of a program that is about to write the change.
+    pub(crate) fn of_diff(
+        old: &Side<'_, '_>,
+        new: &Side<'_, '_>,
+        diff: &Diff,
+        services: Services,
+        writer: Option<ChangeGate>,
+        linter: &Linter,
+    ) -> Self {
+        let regressions = regressions::find(old, new, diff, linter);
         let files = changed_files(old, new);
         let (old, new) = (old.project, new.project);
         let warnings = damage::warnings(old, new);
-        let notes = Notes::new(new, &diff, &regressions, &files, &warnings);
-        let Regressions {
-            mut worse,
-            mut better,
-            mut state_warnings,
-            unknown_nodes,
-            fencing,
-            retargets,
-            quorum,
-            advice_for_votes,
-        } = regressions;
-        worse.splice(
-            ..0,
-            harms::stops_by_hand(old, new, &linter.config().diff_options()),
-        );
+        let notes = Notes::new(new, diff, &regressions, &files, &warnings);
         let (changes, state) = diff
             .changes
             .split_at(diff.changes.partition_point(|it| !it.is_state));
@@ -160,20 +133,8 @@ impl Comparison {
             changes: changes.len(),
         };
         let effects = diff.effects.as_ref().ok();
-        let new_fencing = fencing.as_ref().map(|(_, after)| after);
-        worse.splice(..0, harms::fenced_nodes(&diff, old, new_fencing));
 
-        for consequence in worse
-            .iter_mut()
-            .chain(&mut better)
-            .chain(&mut state_warnings)
-        {
-            consequence.redact(&new.secrets);
-        }
-
-        let mut report = DiffReport {
-            old: old.source.name().to_owned(),
-            new: new.source.name().to_owned(),
+        let mut report = Self {
             pacemaker: new.cluster.version.to_string(),
             outdated: if changes.is_empty() {
                 None
@@ -201,34 +162,27 @@ impl Comparison {
                 .map(|it| builder.action(it))
                 .collect(),
             fencing: effects.map_or_default(|it| builder.node_actions(it)),
-            after_maintenance: builder.deferred_actions(&diff),
-            traps: builder.traps(&diff),
-            worse,
-            better,
-            state_warnings,
-            unknown_fencing: unknown_nodes,
+            after_maintenance: builder.deferred_actions(diff),
+            traps: builder.traps(diff),
+            unknown_fencing: regressions.unknown_nodes.clone(),
             notes: notes.all,
             remarks: notes.remarks,
-            retargets,
-            swap: None,
-            requested_outages: harms::outages(&diff, true)
-                .iter()
-                .map(|it| builder.redact(it))
-                .collect(),
             has_assumptions: !diff.assumptions.is_empty(),
             not_checked: [&old.unread[..], &new.unread, &skipped, &notes.not_checked].concat(),
             unfollowed,
-            services: Services::default(),
-            obstacle: None,
+            services,
+            ..Self::empty(old.source.name(), new.source.name())
         };
         report.record_missing_prediction();
-        Self {
-            report,
+        report.add_consequences(Evidence {
+            old,
+            new,
             diff,
-            fencing,
-            quorum,
-            advice_for_votes,
-        }
+            regressions,
+            linter,
+            writer,
+        });
+        report
     }
 }
 
@@ -350,7 +304,7 @@ impl Builder<'_, '_, '_> {
             .iter()
             .filter(|trap| trap.change < self.changes)
             .map(|trap| Trap {
-                kind: trap.kind.name(),
+                kind: trap.kind,
                 change: trap.change,
                 message: self.redact_message(&trap.message),
                 help: self.redact_message(&trap.help),
@@ -386,19 +340,25 @@ impl Builder<'_, '_, '_> {
             action,
             device: self.redact(device),
         };
-        let fenced = effects.fenced.iter().map(|node| new(node, "fence", ""));
-        let stopped = effects.stopped.iter().map(|node| new(node, "stop", ""));
+        let fenced = effects
+            .fenced
+            .iter()
+            .map(|node| new(node, NodeActionKind::Fence, ""));
+        let stopped = effects
+            .stopped
+            .iter()
+            .map(|node| new(node, NodeActionKind::Stop, ""));
         let unfenced = effects
             .unfenced
             .iter()
-            .map(|it| new(&it.node, "unfence", &it.device));
+            .map(|it| new(&it.node, NodeActionKind::Unfence, &it.device));
         fenced.chain(stopped).chain(unfenced).collect()
     }
 
     fn change(&self, change: &diff::Change) -> Change {
         Change {
             change: change_kind(change.kind),
-            object: change.object.name(),
+            object: Object::InCib(change.object),
             id: self.redact(&change.id),
             old_id: self.redact_optional(change.old_id.as_ref()),
             summary: self.redact(&change.summary),
@@ -417,13 +377,7 @@ impl Builder<'_, '_, '_> {
         };
         Property {
             change: change_kind(property.kind),
-            kind: match property.property {
-                PropertyKind::Parameter => "parameter",
-                PropertyKind::Meta => "meta",
-                PropertyKind::Utilization => "utilization",
-                PropertyKind::Operation => "operation",
-                _ => "definition",
-            },
+            kind: property.property,
             name: self.redact(&property.name),
             old: value(&property.old),
             new: value(&property.new),
@@ -444,7 +398,7 @@ impl Builder<'_, '_, '_> {
         Action {
             resource: self.redact(&action.resource),
             instance: action.instance,
-            action: action.kind.name(),
+            action: action.kind,
             from: self.redact_optional(action.from.as_ref()),
             to: self.redact_optional(action.to.as_ref()),
             disruptive: action.kind.is_disruptive(),
@@ -461,11 +415,11 @@ impl Builder<'_, '_, '_> {
     }
 }
 
-fn starting_state(effects: &diff::Effects) -> &'static str {
+fn starting_state(effects: &diff::Effects) -> Start {
     if effects.is_from_status {
-        "status"
+        Start::Status
     } else {
-        "cold-start"
+        Start::ColdStart
     }
 }
 

@@ -8,8 +8,8 @@ use super::obstacle::Obstacle;
 use super::services::Services;
 use super::side::NewSide;
 #[cfg(feature = "cli")]
-use super::{Change, ChangeKind, findings::describe_finding};
-use super::{CompareError, DiffReport};
+use super::{Change, ChangeKind, Object, consequences::findings::describe_finding};
+use super::{CompareError, Consequence, DiffReport};
 use crate::linter::Linter;
 use crate::linter::project::{Project, cibs, unreadable_parts};
 
@@ -106,7 +106,7 @@ impl DiffReport {
         let review = linter.without_previews().lint_with_verdicts(new);
         let findings = review.report.findings().map(describe_finding);
         let mut report = Self::of_whole_cluster(main_name(new), ChangeKind::Added);
-        report.worse = findings.collect();
+        report.consequences = findings.collect();
         report.not_checked.clone_from(&review.not_checked);
         report
     }
@@ -122,7 +122,7 @@ impl DiffReport {
         let mut report = Self::empty(name, name);
         report.changes.push(Change {
             change,
-            object: "cluster",
+            object: Object::Cluster,
             id: name.to_owned(),
             old_id: None,
             summary: String::new(),
@@ -142,13 +142,14 @@ impl DiffReport {
             reason: Some(reason.to_owned()),
             // Like a script, such files may change the cluster although no change is listed.
             is_script: true,
+            consequences: vec![Consequence::unpredicted(&reason)],
             ..Self::empty(main_name(old), main_name(new))
         };
         report.record_missing_prediction();
         report
     }
 
-    fn empty(old: &str, new: &str) -> Self {
+    pub(super) fn empty(old: &str, new: &str) -> Self {
         Self {
             old: old.to_owned(),
             new: new.to_owned(),
@@ -164,7 +165,7 @@ impl DiffReport {
             fencing: Vec::new(),
             after_maintenance: None,
             traps: Vec::new(),
-            worse: Vec::new(),
+            consequences: Vec::new(),
             better: Vec::new(),
             notes: Vec::new(),
             not_checked: Vec::new(),
@@ -175,8 +176,6 @@ impl DiffReport {
             swap: None,
             has_assumptions: false,
             is_script: false,
-            requested_outages: Vec::new(),
-            state_warnings: Vec::new(),
             services: Services::default(),
             obstacle: None,
         }

@@ -1,10 +1,12 @@
-//! The one list of what a review warns about. Its headline, its body and its JSON all read this list.
+//! Words the warnings of a review. Its headline, its body and its JSON all read these.
 
 use cib_model::text::quote_value;
 use cib_rules::internal::MACHINE_OF_ANOTHER_NODE;
 
-use super::machines::Retarget;
-use super::{Consequence, DiffReport, Listing, Weight};
+use super::consequences::gates::{ChangeGate, Reaction};
+use super::consequences::machines::Retarget;
+use super::consequences::{Listing, ReportedAs};
+use super::{Consequence, ConsequenceKind as Kind, DiffReport};
 use crate::report::objects::quoted_names;
 use crate::text::phrases::{first_clause, line};
 
@@ -93,6 +95,14 @@ impl DiffReport {
             .filter(|retarget| !swapped.contains(&retarget.node))
     }
 
+    fn warnings(&self) -> impl Iterator<Item = &Consequence> {
+        self.with_reaction(ChangeGate::Baseline, Reaction::Warn)
+    }
+
+    fn warnings_of(&self, kind: Kind) -> impl Iterator<Item = &Consequence> {
+        self.warnings().filter(move |it| it.kind == kind)
+    }
+
     fn machine_concerns(&self) -> Vec<Concern> {
         let mut concerns = Vec::new();
         if let Some(swap) = &self.swap
@@ -105,15 +115,15 @@ impl DiffReport {
                 ..Concern::new(format!("{}; {}", swap.message, excuse.describe(rule)))
             });
         }
-        for retarget in self
-            .other_retargets()
-            .filter(|retarget| !retarget.is_repair)
-        {
-            concerns.push(Concern {
-                nodes: vec![retarget.node.clone()],
-                help: Some(PROBE_ADVICE.to_owned()),
-                ..Concern::new(retarget.message.clone())
-            });
+        let swapped = self.swap.as_ref().map_or_default(|swap| &swap.nodes[..]);
+        for retarget in self.warnings_of(Kind::MachineChanges) {
+            if !retarget.nodes.iter().any(|node| swapped.contains(node)) {
+                concerns.push(Concern {
+                    nodes: retarget.nodes.clone(),
+                    help: Some(PROBE_ADVICE.to_owned()),
+                    ..Concern::new(retarget.message.clone())
+                });
+            }
         }
         concerns
     }
@@ -126,7 +136,7 @@ impl DiffReport {
 
     /// Describes the nodes that lose a fencing level, a second device or SBD.
     fn lost_fallbacks(&self) -> Vec<Concern> {
-        let lost = self.worse.iter().filter(|worse| worse.kind == "fallback");
+        let lost = self.warnings_of(Kind::FallbackLost);
         let concerns: Vec<_> = lost.map(concern_of).collect();
         let nodes: Vec<_> = concerns
             .iter()
@@ -139,22 +149,18 @@ impl DiffReport {
     fn side_effects(&self) -> Vec<Concern> {
         let new_nodes = self.fenced_new_nodes();
         let mut concerns: Vec<Concern> = Vec::new();
-        for trap in &self.traps {
-            if trap
-                .node
-                .as_ref()
-                .is_some_and(|node| new_nodes.contains(node))
-            {
+        for effect in self.warnings_of(Kind::SideEffect) {
+            if effect.nodes.iter().any(|node| new_nodes.contains(node)) {
                 continue;
             }
             // The effects name a node that is fenced.
             let needs_clause =
-                trap.node.is_none() && concerns.iter().all(|other| other.clause.is_none());
+                effect.nodes.is_empty() && concerns.iter().all(|other| other.clause.is_none());
             concerns.push(Concern {
-                help: Some(format!("safe way: {}", trap.help)),
-                nodes: Vec::from_iter(trap.node.clone()),
-                clause: needs_clause.then(|| first_clause(&trap.message).to_owned()),
-                ..Concern::new(format!("hidden side effect: {}", trap.message))
+                help: effect.help.as_ref().map(|help| format!("safe way: {help}")),
+                nodes: effect.nodes.clone(),
+                clause: needs_clause.then(|| first_clause(&effect.message).to_owned()),
+                ..Concern::new(format!("hidden side effect: {}", effect.message))
             });
         }
         concerns
@@ -171,26 +177,31 @@ impl DiffReport {
                     .any(|trap| trap.node.as_ref() == Some(node))
         };
         let is_fenced = |node: &String| self.fenced_nodes().any(|fenced| fenced == node);
-        let loses_fencing = self.worse.iter().any(|worse| worse.kind == "fencing");
 
         let mut concerns: Vec<Concern> = Vec::new();
-        for worse in &self.worse {
+        for worse in self.warnings() {
+            let fences_node = worse.kind.reported_as() == Some(ReportedAs::FencedNode);
             let is_covered = match worse.kind {
-                "fallback" => true,
-                "fenced-node" => worse.nodes.iter().all(has_concern),
+                // The functions above describe these.
+                Kind::MachineChanges
+                | Kind::Separation
+                | Kind::FailoverLost
+                | Kind::RecoveryLost
+                | Kind::FallbackLost
+                | Kind::SideEffect => true,
                 // Without quorum, no node can be fenced, which a finding reports.
-                "quorum" => loses_fencing,
+                Kind::QuorumLost => self.has(Kind::FencingLost),
+                _ if fences_node => worse.nodes.iter().all(has_concern),
                 _ => worse.listing == Listing::Covered,
             };
-            if worse.weight != Weight::Warning || is_covered {
+            if is_covered {
                 continue;
             }
 
             let mut concern = concern_of(worse);
             let is_effect = match worse.kind {
-                "unmanaged" => !self.services.unmanaged.is_empty(),
-                "fenced-node" => worse.nodes.iter().all(is_fenced),
-                _ => false,
+                Kind::Unmanaged => !self.services.unmanaged.is_empty(),
+                _ => fences_node && worse.nodes.iter().all(is_fenced),
             };
             if !is_effect && concerns.iter().all(|other| other.clause.is_none()) {
                 concern.clause = Some(concern.message.clone());

@@ -4,10 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use cib_model::SourceFile;
 use cib_model::corosync::CorosyncConf;
+use cib_model::diff::PropertyKind;
 use cib_model::secrets::Secrets;
 
 use super::side::Side;
-use super::{Change, ChangeKind, Property};
+use super::{Change, ChangeKind, Object, Property};
 
 /// Returns the related files that differ. A side without any keeps those of the other.
 pub(super) fn changed_files(old: &Side<'_, '_>, new: &Side<'_, '_>) -> Vec<Change> {
@@ -54,7 +55,7 @@ pub(super) fn changed_files(old: &Side<'_, '_>, new: &Side<'_, '_>) -> Vec<Chang
         }
         changes.push(Change {
             change: kind(old.get(name), new.get(name)),
-            object: "file",
+            object: Object::File,
             id: (*name).to_owned(),
             old_id: None,
             summary: String::new(),
@@ -93,7 +94,7 @@ fn changed_settings(old: &SourceFile, new: &SourceFile, secrets: &Secrets<'_>) -
         let [old, new] = if secret { [None, None] } else { values };
         properties.push(Property {
             change: kind(before, after),
-            kind: "parameter",
+            kind: PropertyKind::Parameter,
             name: name.clone(),
             old,
             new,

@@ -2,8 +2,10 @@
 
 use std::io::{self, Write};
 
-use serde::Serialize;
+use cib_model::diff::{PropertyKind, TrapKind};
+use serde::{Serialize, Serializer};
 
+use super::consequences::gates::ChangeGate;
 use super::{DiffGate, DiffReport};
 use crate::report::outcome::Outcome;
 use crate::text::sanitize::TOOL;
@@ -43,9 +45,37 @@ pub(crate) fn json_with_gate(
         },
         outcome: report.outcome(gate),
         report,
-        disruption: report.shows_disruption(),
-        regression: report.shows_regression(),
+        disruption: report.fails(ChangeGate::Disruption),
+        regression: report.fails(ChangeGate::Regression),
     };
     serde_json::to_writer_pretty(&mut *out, &document)?;
     writeln!(out)
+}
+
+#[expect(
+    clippy::trivially_copy_pass_by_ref,
+    reason = "serde passes a reference"
+)]
+pub(super) fn serialize_property_kind<S: Serializer>(
+    kind: &PropertyKind,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
+    serializer.serialize_str(match kind {
+        PropertyKind::Parameter => "parameter",
+        PropertyKind::Meta => "meta",
+        PropertyKind::Utilization => "utilization",
+        PropertyKind::Operation => "operation",
+        _ => "definition",
+    })
+}
+
+#[expect(
+    clippy::trivially_copy_pass_by_ref,
+    reason = "serde passes a reference"
+)]
+pub(super) fn serialize_trap_kind<S: Serializer>(
+    kind: &TrapKind,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
+    serializer.serialize_str(kind.name())
 }

@@ -1,5 +1,7 @@
 //! Names the changed objects and their properties.
 
+use cib_model::diff::PropertyKind;
+
 use super::{Change, Property};
 use crate::text::phrases::name;
 
@@ -16,9 +18,9 @@ pub(super) fn label(property: &Property) -> String {
 /// Returns the word before the name of a property, as in crm syntax.
 pub(super) fn prefix(property: &Property) -> &'static str {
     match property.kind {
-        "meta" => "meta ",
-        "utilization" => "utilization ",
-        "operation" => "op ",
+        PropertyKind::Meta => "meta ",
+        PropertyKind::Utilization => "utilization ",
+        PropertyKind::Operation => "op ",
         _ => "",
     }
 }

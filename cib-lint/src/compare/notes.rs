@@ -4,9 +4,9 @@ use cib_model::diff::{ActionKind, Diff};
 use cib_model::internal::{Phase, predictions, unchecked_times, unknown_failures};
 use cib_model::secrets::Secrets;
 
-use super::fencing::describe_unknown;
-use super::quorum::QuorumChange;
-use super::regressions::Regressions;
+use super::consequences::fencing::describe_unknown;
+use super::consequences::quorum::QuorumChange;
+use super::consequences::regressions::Regressions;
 use super::{Change, DiffReport};
 use crate::linter::project::Project;
 use crate::report::not_checked::{Cause, NotChecked, Omission, Topic};

@@ -4,7 +4,7 @@ use cib_model::input::Translation;
 use cib_model::internal::hides_node_attributes;
 use cib_model::text::Position;
 
-use super::DiffReport;
+use super::{DiffReport, Object};
 use crate::linter::project::Project;
 
 /// The cause of a missing prediction.
@@ -23,7 +23,12 @@ pub(crate) enum Obstacle {
 impl Obstacle {
     /// Returns `None` if the actions are predicted, or if only related files have changed.
     pub(super) fn of(report: &DiffReport, new: &Project<'_>) -> Option<Self> {
-        if report.is_predicted() || report.changes.iter().all(|change| change.object == "file") {
+        if report.is_predicted()
+            || report
+                .changes
+                .iter()
+                .all(|change| change.object == Object::File)
+        {
             return None;
         }
 

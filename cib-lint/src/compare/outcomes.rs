@@ -7,7 +7,7 @@ use cib_model::internal::{Avoidance, StableSort as _};
 use cib_model::text::prose_list;
 use foldhash::{HashMap, HashSet};
 
-use super::consequence::MAX_NAMES;
+use super::consequences::MAX_NAMES;
 use crate::text::phrases::{name, short_list};
 
 /// The resources that have the same outcome in one scenario.

@@ -1,11 +1,10 @@
 //! Writes the plan between two sets of files, with its review as the first comment.
 
-use cib_model::internal::{acts_on_cluster, add_review, changed_cluster};
+use cib_model::SourceFile;
+use cib_model::internal::{acts_on_cluster, add_review};
 use cib_model::plan::{Plan, PlanError, PlanFormat, PlanOptions};
-use cib_model::{SourceFile, parse};
 
 use super::files::changed_files;
-use super::patch_gate::PatchHarms;
 use super::side::NewSide;
 use super::{CompareError, DiffReport, build, damage, outdated, rows, script};
 use crate::linter::{Linter, whole};
@@ -39,8 +38,6 @@ pub fn plan(
 pub(crate) struct ReviewedPlan {
     pub(crate) plan: Plan,
     pub(crate) report: DiffReport,
-    /// Empty for a script.
-    pub(crate) harms: PatchHarms,
 }
 
 /// Like [`plan`], with the review.
@@ -108,21 +105,7 @@ pub(crate) fn reviewed_plan(
             &describe_changes(&report, &cluster),
             &describe_consequences(&report),
         );
-        let harms = match format {
-            PlanFormat::Patch => {
-                let before = old.project.cluster;
-                let result =
-                    parse(&plan.result).map_err(|error| PlanError::Refused(error.to_string()))?;
-                let after = changed_cluster(before, &result, &linter.config().agents);
-                PatchHarms::find(&report, [before, &after], &new.project.secrets)
-            }
-            _ => PatchHarms::default(),
-        };
-        Ok(ReviewedPlan {
-            plan,
-            report,
-            harms,
-        })
+        Ok(ReviewedPlan { plan, report })
     })
 }
 
@@ -158,7 +141,7 @@ fn describe_consequences(report: &DiffReport) -> Vec<String> {
     }
 
     let mut worse = rows::outages(report);
-    worse.extend(rows::describe_consequences(&report.worse, "new"));
+    worse.extend(rows::describe_worse(report));
     if !report.is_predicted() {
         worse.push("not checked: outages and failovers".to_owned());
     }

@@ -1,13 +1,16 @@
 //! The lines of a diff report that the terminal and Markdown formats share.
 
+use cib_model::diff::{ActionKind, PropertyKind};
 use cib_model::internal::{StableSort as _, is_drbd_constraint};
 use cib_model::text::comma_list;
 use foldhash::HashMap;
 
+use super::consequences::{Listing, ReportedAs};
 use super::labels::{label, title};
 use super::reasons::describe_reason;
 use super::{
-    Action, Change, ChangeKind, Consequence, DiffReport, Listing, NodeAction, Property, script,
+    Action, Change, ChangeKind, Consequence, ConsequenceKind, DiffReport, NodeAction,
+    NodeActionKind, Property, Start, script,
 };
 use crate::text::phrases::{count, differing_lines, line, name, short_comma_list};
 use crate::text::terminal::Style;
@@ -87,7 +90,7 @@ pub(super) fn change_lines(report: &DiffReport) -> Vec<ChangeLine> {
         for (number, property) in change.properties.iter().enumerate() {
             // The summary has the definition of a new object, and a removed one needs no details.
             let is_shown = change.change != ChangeKind::Removed
-                && !(has_summary && property.kind == "definition");
+                && !(has_summary && property.kind == PropertyKind::Definition);
             lines.extend(is_shown.then(|| ChangeLine {
                 kind: property.change,
                 is_property: true,
@@ -129,7 +132,7 @@ fn describe_property(property: &Property, is_of_new_object: bool) -> String {
 }
 
 fn describe_effect(actions: &[&Action]) -> String {
-    let mut by_verb: Vec<(&str, Vec<String>)> = Vec::new();
+    let mut by_verb: Vec<(ActionKind, Vec<String>)> = Vec::new();
     for action in actions {
         match by_verb.iter_mut().find(|(verb, _)| *verb == action.action) {
             Some((_, resources)) if resources.last() == Some(&action.resource) => {}
@@ -137,9 +140,13 @@ fn describe_effect(actions: &[&Action]) -> String {
             None => by_verb.push((action.action, vec![action.resource.clone()])),
         }
     }
-    let parts = by_verb
-        .iter()
-        .map(|(verb, resources)| format!("{verb}s {}", short_comma_list(resources, MAX_NAMES)));
+    let parts = by_verb.iter().map(|(verb, resources)| {
+        format!(
+            "{}s {}",
+            verb.name(),
+            short_comma_list(resources, MAX_NAMES)
+        )
+    });
     parts.collect::<Vec<_>>().join("; ")
 }
 
@@ -181,7 +188,7 @@ pub(super) fn deferred_section(report: &DiffReport) -> Option<ActionSection> {
         groups: action_groups(report, &later.actions, &later.fencing),
         if_empty: match &later.reason {
             Some(reason) => format!("not known, because {}", line(reason)),
-            None if report.actions.is_empty() && report.worse.is_empty() => {
+            None if report.actions.is_empty() && report.worse().next().is_none() => {
                 "this change affects no services".to_owned()
             }
             None => "this change causes no further actions".to_owned(),
@@ -205,19 +212,19 @@ fn action_groups(
     if groups.is_empty() && !fencing.is_empty() {
         groups.push(ActionGroup::default());
     }
-    let rows = |verb| {
-        let actions = fencing.iter().filter(move |it| it.action == verb);
+    let rows = |kind: NodeActionKind| {
+        let actions = fencing.iter().filter(move |it| it.action == kind);
         actions.map(move |action| ActionRow {
-            verb,
+            verb: kind.name(),
             is_disruptive: true,
-            is_side_effect: verb == "unfence",
-            subject: if verb == "stop" {
+            is_side_effect: kind == NodeActionKind::Unfence,
+            subject: if kind == NodeActionKind::Stop {
                 format!("node {}", name(&action.node))
             } else {
                 name(&action.node)
             },
-            reason: match verb {
-                "unfence" => format!(
+            reason: match kind {
+                NodeActionKind::Unfence => format!(
                     "{} provides unfencing, and has changed",
                     name(&action.device)
                 ),
@@ -226,10 +233,13 @@ fn action_groups(
         })
     };
     if let Some(first) = groups.first_mut() {
-        first.rows.splice(..0, rows("fence").chain(rows("unfence")));
+        first.rows.splice(
+            ..0,
+            rows(NodeActionKind::Fence).chain(rows(NodeActionKind::Unfence)),
+        );
     }
     if let Some(last) = groups.last_mut() {
-        last.rows.extend(rows("stop"));
+        last.rows.extend(rows(NodeActionKind::Stop));
     }
     groups
 }
@@ -241,7 +251,7 @@ fn action_rows(report: &DiffReport, actions: &[Action]) -> Vec<ActionRow> {
     let is_same = |one: &&Action, other: &&Action| {
         (&one.resource, one.action, &one.reason, &one.causes)
             == (&other.resource, other.action, &other.reason, &other.causes)
-            && !matches!(one.action, "move" | "migrate")
+            && !matches!(one.action, ActionKind::Move | ActionKind::Migrate)
     };
     let of_resources: Vec<_> = actions
         .chunk_by(is_same)
@@ -261,7 +271,7 @@ fn action_rows(report: &DiffReport, actions: &[Action]) -> Vec<ActionRow> {
         let ResourceActions { first, place, .. } = &members[0];
         let names = comma_list(members.iter().map(|member| &member.name));
         ActionRow {
-            verb: first.action,
+            verb: first.action.name(),
             is_disruptive: first.disruptive,
             is_side_effect: !first.direct,
             subject: format!("{names} {place}"),
@@ -307,19 +317,16 @@ impl<'r> ResourceActions<'r> {
 
 /// Returns the lines with which the report starts: what is down or unpromoted afterwards.
 pub(super) fn outages(report: &DiffReport) -> Vec<String> {
-    let unasked = report
-        .worse
-        .iter()
-        .filter(|it| it.kind == "outage")
-        .map(|it| format!("{}, as a side effect", line(&it.message)));
+    let unasked = report.worse().filter(|it| is_outage(it));
+    let requested = report.of_kind(ConsequenceKind::RequestedOutage);
     unasked
-        .chain(
-            report
-                .requested_outages
-                .iter()
-                .map(|it| format!("{}, as requested", line(it))),
-        )
+        .map(|it| format!("{}, as a side effect", line(&it.message)))
+        .chain(requested.map(|it| format!("{}, as requested", line(&it.message))))
         .collect()
+}
+
+fn is_outage(consequence: &Consequence) -> bool {
+    consequence.kind.reported_as() == Some(ReportedAs::Outage)
 }
 
 pub(super) fn traps(report: &DiffReport) -> Vec<String> {
@@ -333,11 +340,11 @@ pub(super) fn traps(report: &DiffReport) -> Vec<String> {
 /// Returns the heading of the actions, which names the state that the prediction starts from.
 fn actions_heading(report: &DiffReport) -> String {
     match report.start {
-        Some("status") => format!(
+        Some(Start::Status) => format!(
             "When you apply this (from the status in {})",
             name(&report.old)
         ),
-        Some(_) => format!(
+        Some(Start::ColdStart) => format!(
             "When you apply this (from a cold start: {} has no status)",
             name(&report.old)
         ),
@@ -349,7 +356,7 @@ fn actions_heading(report: &DiffReport) -> String {
 fn no_actions(report: &DiffReport) -> String {
     match &report.reason {
         Some(reason) => format!("not known, because {}", line(reason)),
-        None if report.has_manual_stops() => {
+        None if report.has(ConsequenceKind::ManualStop) => {
             "no action, apart from recovering what the script stops".to_owned()
         }
         None => "no resource starts, stops or moves".to_owned(),
@@ -360,9 +367,10 @@ fn no_actions(report: &DiffReport) -> String {
 pub(super) fn lists(
     report: &DiffReport,
 ) -> impl Iterator<Item = (&'static str, Style, Vec<String>)> {
-    let worse = list_consequences(&report.worse, "new");
+    let worse = list_consequences(report.worse(), "new");
     let better = list_consequences(&report.better, "solved");
-    let mut subjects = report.state_warnings.iter().flat_map(|it| &it.subject);
+    let state_warnings = report.of_kind(ConsequenceKind::TemporaryState);
+    let mut subjects = state_warnings.clone().flat_map(|it| &it.subject);
     // DRBD removes its own constraint. Doing so by hand can promote outdated data.
     let states = if subjects.any(|id| is_drbd_constraint(id)) {
         "Temporary states (they fail the lint, but not this diff)"
@@ -374,7 +382,7 @@ pub(super) fn lists(
         (
             states,
             Style::Doubtful,
-            list_consequences(&report.state_warnings, "new"),
+            list_consequences(state_warnings, "new"),
         ),
         ("Better than before", Style::Good, better),
         (
@@ -417,26 +425,29 @@ fn describe_state(change: &Change) -> String {
     format!("{}: {details}", title(change))
 }
 
-/// Returns one line for each consequence, except the outages. `state` is "new" or "solved".
-pub(super) fn describe_consequences(consequences: &[Consequence], state: &str) -> Vec<String> {
-    consequences
-        .iter()
-        .filter(|it| it.kind != "outage")
-        .map(|it| describe_consequence(it, state, ""))
+/// Returns one line for each consequence that is worse, except the outages.
+pub(super) fn describe_worse(report: &DiffReport) -> Vec<String> {
+    report
+        .worse()
+        .filter(|it| !is_outage(it))
+        .map(|it| describe_consequence(it, "new", ""))
         .collect()
 }
 
-/// Like [`describe_consequences`], but says each fact once.
-pub(super) fn list_consequences(consequences: &[Consequence], state: &str) -> Vec<String> {
+/// Like [`describe_worse`], but says each fact once. `state` is "new" or "solved".
+pub(super) fn list_consequences<'c>(
+    consequences: impl IntoIterator<Item = &'c Consequence>,
+    state: &str,
+) -> Vec<String> {
     let mut lines = Vec::new();
-    for consequence in consequences.iter().filter(|it| it.kind != "outage") {
+    for consequence in consequences.into_iter().filter(|it| !is_outage(it)) {
         lines.push(match &consequence.listing {
             Listing::Alone => describe_consequence(consequence, state, ""),
             Listing::WithRule(rule) => {
                 describe_consequence(consequence, state, &format!(", {rule}"))
             }
             Listing::ForGroup(sentence) => line(sentence),
-            Listing::Covered => continue,
+            Listing::Covered | Listing::Absent => continue,
         });
     }
     lines
@@ -446,7 +457,10 @@ fn describe_consequence(consequence: &Consequence, state: &str, other_rules: &st
     let message = line(&consequence.message);
     let severity = consequence.raised_severity.or(consequence.severity);
     match consequence.rule.zip(severity) {
-        Some((rule, severity)) => format!("{state} {severity}: {message} [{rule}{other_rules}]"),
+        Some((rule, severity)) => format!(
+            "{state} {}: {message} [{rule}{other_rules}]",
+            severity.name()
+        ),
         None => message,
     }
 }
@@ -466,24 +480,24 @@ pub(super) fn summary(report: &DiffReport) -> String {
 /// Counts the actions of each kind, as in `2 restarts`.
 fn count_actions(actions: &[Action], fencing: &[NodeAction]) -> Vec<String> {
     let kinds = [
-        ("stop", "stop"),
-        ("restart", "restart"),
-        ("move", "move"),
-        ("migrate", "migration"),
-        ("demote", "demotion"),
-        ("promote", "promotion"),
-        ("reload", "reload"),
-        ("start", "start"),
+        (ActionKind::Stop, "stop"),
+        (ActionKind::Restart, "restart"),
+        (ActionKind::Move, "move"),
+        (ActionKind::Migrate, "migration"),
+        (ActionKind::Demote, "demotion"),
+        (ActionKind::Promote, "promotion"),
+        (ActionKind::Reload, "reload"),
+        (ActionKind::Start, "start"),
     ];
     let counts =
         kinds.map(|(verb, noun)| (actions.iter().filter(|it| it.action == verb).count(), noun));
     let nodes = |verb, noun| (fencing.iter().filter(|it| it.action == verb).count(), noun);
-    let counts = [nodes("fence", "fenced node")]
+    let counts = [nodes(NodeActionKind::Fence, "fenced node")]
         .into_iter()
         .chain(counts)
         .chain([
-            nodes("stop", "stopped node"),
-            nodes("unfence", "unfenced node"),
+            nodes(NodeActionKind::Stop, "stopped node"),
+            nodes(NodeActionKind::Unfence, "unfenced node"),
         ]);
     counts
         .filter(|(number, _)| *number > 0)
@@ -492,7 +506,7 @@ fn count_actions(actions: &[Action], fencing: &[NodeAction]) -> Vec<String> {
 }
 
 fn describe_result(report: &DiffReport) -> String {
-    if !report.has_effect() && report.worse.is_empty() {
+    if !report.has_effect() && report.worse().next().is_none() {
         return "No changes.".to_owned();
     }
 
@@ -526,36 +540,41 @@ fn describe_result(report: &DiffReport) -> String {
     if !report.warnings.is_empty() {
         sentences.insert(0, "Damaged text".to_owned());
     }
-    let listed = report
-        .worse
-        .iter()
-        .filter(|it| it.listing != Listing::Covered);
-    let worse = |kind: &str| listed.clone().filter(|it| it.kind == kind).count();
+    let listed = report.worse().filter(|it| it.listing != Listing::Covered);
+    let worse = |name| {
+        listed
+            .clone()
+            .filter(|it| it.kind.reported_as() == Some(name))
+            .count()
+    };
     for (kind, sentence) in [
-        ("outage", "Services go down as a side effect"),
-        ("interruption", "Services are down between steps"),
-        ("manual-stop", "Managed resources are stopped by hand"),
-        ("unmanaged", "Recovery is switched off"),
-        ("replication", "Old data can be promoted"),
-        ("fencing", "Fencing is lost"),
-        ("node-at-risk", "A node lacks reliable fencing"),
-        ("fallback", "Fencing loses a fallback"),
-        ("quorum", "One failure costs quorum"),
+        (ReportedAs::Outage, "Services go down as a side effect"),
+        (ReportedAs::Interruption, "Services are down between steps"),
+        (
+            ReportedAs::ManualStop,
+            "Managed resources are stopped by hand",
+        ),
+        (ReportedAs::Unmanaged, "Recovery is switched off"),
+        (ReportedAs::Replication, "Old data can be promoted"),
+        (ReportedAs::Fencing, "Fencing is lost"),
+        (ReportedAs::NodeAtRisk, "A node lacks reliable fencing"),
+        (ReportedAs::Fallback, "Fencing loses a fallback"),
+        (ReportedAs::Quorum, "One failure costs quorum"),
     ] {
         if worse(kind) > 0 {
             sentences.push(sentence.to_owned());
         }
     }
-    if report.switches_other_machine() {
+    if report.has(ConsequenceKind::MachineChanges) || report.has(ConsequenceKind::MachineRepaired) {
         sentences.push("Fencing switches another machine".to_owned());
     }
-    match worse("failure") {
+    match worse(ReportedAs::Failure) {
         0 => {}
         1 => sentences.push("1 failure scenario gets worse".to_owned()),
         failures => sentences.push(format!("{failures} failure scenarios get worse")),
     }
-    let states = report.state_warnings.len();
-    match worse("finding") {
+    let states = report.of_kind(ConsequenceKind::TemporaryState).count();
+    match worse(ReportedAs::Finding) {
         0 if states > 0 => {}
         0 => sentences.push("No new findings".to_owned()),
         findings => sentences.push(count(findings, "new finding")),

@@ -4,7 +4,7 @@ use cib_model::SourceFile;
 use cib_rules::internal::MACHINE_OF_ANOTHER_CLUSTER;
 
 use super::Consequence;
-use super::findings::{Unmatched, only_in};
+use super::consequences::findings::{Unmatched, only_in};
 use crate::linter::analysis::free_xml_trees;
 use crate::linter::review::Review;
 use crate::linter::shared_machines::{self, Linted};

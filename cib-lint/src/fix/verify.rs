@@ -18,7 +18,8 @@ use foldhash::{HashMap, HashSet};
 use super::attempt::{Attempt, FindingKey, FixRejection, Rejection};
 use super::candidate::{Candidate, Purpose};
 use super::rounds::analyse;
-use crate::hazards::{ChangeReview, HazardKind};
+use crate::compare::consequences::gates::{ChangeGate, Reaction};
+use crate::hazards::ChangeReview;
 use crate::linter::analysis::{AnalysedCib, AnalysedFile, Analysis};
 use crate::linter::diagnostic::Diagnostic;
 use crate::linter::trial::Trial;
@@ -254,21 +255,17 @@ impl FixVerifier<'_> {
             Some(_) => [self.original.cluster, copy.cluster()]
                 .map(|cluster| analyse(cluster.parsed().source, self.related, linter)),
         };
+        let gate = ChangeGate::Fix {
+            revives_device: purpose == Purpose::Revival,
+        };
         // A fragment cannot be reviewed. The result then says that its effect is unknown.
-        let Ok(review) = ChangeReview::of_fix(files.each_ref(), self.related, diff, linter) else {
+        let Ok(review) = ChangeReview::of_fix(files.each_ref(), self.related, diff, gate, linter)
+        else {
             return Ok(());
         };
 
-        let harm = review.hazards.iter().find(|hazard| match hazard.kind {
-            // A corrected parameter needs a restart. Outages were rejected before. A fix changes a file, and no partition.
-            HazardKind::ServiceStops | HazardKind::NoQuorum => false,
-            HazardKind::FenceRace => purpose != Purpose::Revival,
-            HazardKind::LostNodeFenced | HazardKind::QuorumUnknown | HazardKind::FallbackLost => {
-                true
-            }
-            kind => kind.is_harm(),
-        });
-        if let Some(harm) = harm {
+        let first = |wanted| review.hazards.iter().find(|it| it.reaction(gate) == wanted);
+        if let Some(harm) = first(Reaction::Fail) {
             let effect = format!("is your decision: {}", harm.message);
             return Err(FixRejection::Harmful.with_effect(Some(effect)));
         }
@@ -276,8 +273,7 @@ impl FixVerifier<'_> {
         let cluster = self.original.cluster;
         let is_whole =
             cluster.knows_options() && cluster.knows_resources() && cluster.knows_constraints();
-        let mut hazards = review.hazards.iter();
-        if let Some(unknown) = hazards.find(|hazard| hazard.kind == HazardKind::Unpredicted)
+        if let Some(unknown) = first(Reaction::Doubt)
             && is_whole
             && can_act_on_service(cluster, copy.cluster())
         {

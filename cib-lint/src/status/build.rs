@@ -22,11 +22,11 @@ use super::{
     Consequence, FailedOperation, Next, Problem, StatusError, StatusOptions, StatusReport, Step,
     effect, headline, summary, wording,
 };
-use crate::compare::Action;
 use crate::drill::{PlacedInstance, Role};
 use crate::linter::Config;
 use crate::linter::core_checks::verdict::{FencingFindings, NodeVerdict};
 use crate::linter::project::Project;
+use crate::report::action::Action;
 use crate::report::not_checked::unjudged;
 use crate::text::sanitize::plain;
 
@@ -279,7 +279,7 @@ impl Builder<'_, '_> {
         Action {
             resource: self.value(action.resource),
             instance: action.instance,
-            action: action.kind.name(),
+            action: action.kind,
             from: action.from.map(|it| self.value(it)),
             to: action.to.map(|it| self.value(it)),
             disruptive: action.kind.is_disruptive(),

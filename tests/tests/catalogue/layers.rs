@@ -27,7 +27,7 @@ const LAYERS: [(&str, &str); 7] = [
     ),
     (
         "cib-lint/src",
-        "text names picture report linter system probe fencing export conditions drill settings needs compare change status hazards fix run explain show input render cli",
+        "text names picture report linter system probe fencing export conditions drill settings needs status compare change hazards fix run explain show input render cli",
     ),
     (
         "cib-gen/src",

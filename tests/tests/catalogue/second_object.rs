@@ -7,7 +7,7 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use cib_lint::compare::DiffReport;
+use cib_lint::compare::{Consequence, ConsequenceKind, DiffReport};
 use cib_lint::{Baseline, Linter, ReportedFinding, Review, Severity};
 use cib_model::SourceFile;
 use cib_rules::{Category, Example, Rule};
@@ -114,14 +114,12 @@ pub(crate) fn new_findings(
     let mut gates = vec![("baseline", open.collect())];
 
     if rule.category != Category::State
-        && let Ok(mut diff) = DiffReport::new(&old.files, &new.files, linter)
+        && let Ok(diff) = DiffReport::new(&old.files, &new.files, linter)
     {
-        diff.worse
-            .retain(|worse| worse.rule == Some(rule.id) && worse.severity != Some("info"));
-        gates.push((
-            "diff",
-            diff.worse.into_iter().map(|worse| worse.message).collect(),
-        ));
+        let is_of_rule =
+            |it: &&Consequence| it.rule == Some(rule.id) && it.kind != ConsequenceKind::NewInfo;
+        let worse = diff.worse().filter(is_of_rule);
+        gates.push(("diff", worse.map(|it| it.message.clone()).collect()));
     }
     gates
 }

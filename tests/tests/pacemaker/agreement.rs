@@ -98,7 +98,7 @@ impl Comparison {
         let changes = [
             diff.changes.len(),
             diff.actions.len(),
-            diff.worse.len(),
+            diff.worse().count(),
             diff.better.len(),
         ];
         self.compare(name, "diff finds no change", changes, [0; 4]);

@@ -3,14 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cib_lint::compare::{Action, DiffReport, NodeAction};
+use cib_model::diff::TrapKind;
 use cib_model::internal::Phase;
 use cib_model::text::truncated_list;
 
 use super::{Line, MAX_NAMES};
 use crate::diagnostic::safety::Safety;
-
-/// The kind of the side effect that a warning about a fenced node replaces.
-const NODE_FENCED: &str = "node-fenced";
 
 /// Returns the predicted actions and the traps.
 pub(super) fn lines(comparison: &DiffReport, safety: Safety) -> Vec<Line> {
@@ -22,7 +20,7 @@ pub(super) fn lines(comparison: &DiffReport, safety: Safety) -> Vec<Line> {
         .traps
         .iter()
         // A node that is fenced has a warning, with the remedy for its state.
-        .filter(|trap| trap.kind != NODE_FENCED)
+        .filter(|trap| trap.kind != TrapKind::NodeFenced)
         .map(|trap| ("side effect", format!("{}; {}", trap.message, trap.help)));
     [("actions", actions)].into_iter().chain(traps).collect()
 }
@@ -51,14 +49,14 @@ fn list_actions(actions: &[Action], fencing: &[NodeAction]) -> Vec<String> {
     let mut by_action: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
     for action in fencing {
         by_action
-            .entry(action.action)
+            .entry(action.action.name())
             .or_default()
             .insert(action.node.clone());
     }
 
     for action in actions {
         by_action
-            .entry(action.action)
+            .entry(action.action.name())
             .or_default()
             .insert(action.resource.clone());
     }

@@ -62,7 +62,7 @@ fn has_news(report: &DiffReport, new: &SourceFile) -> bool {
             .iter()
             .chain(later)
             .any(|action| is_service(&action.resource))
-        || report.worse.iter().any(|worse| worse.kind != "finding")
+        || report.worse().any(|worse| worse.rule.is_none())
         || report.notes.iter().any(|note| {
             ["not checked", "not predicted", "is now fenced"]
                 .iter()
@@ -117,9 +117,8 @@ fn check(old: &[SourceFile], new: &[SourceFile]) -> Option<(String, Vec<&'static
         let is_unchecked = report.notes.iter().any(|note| note.contains("not checked"));
         let passes_diff = report.outcome(&DiffGate::default()) == Outcome::Passed;
         let is_worse = report
-            .worse
-            .iter()
-            .any(|worse| worse.severity != Some("info"));
+            .worse()
+            .any(|worse| worse.severity != Some(cib_rules::Severity::Info));
         claims.extend([
             (
                 "an all-clear has no effect",

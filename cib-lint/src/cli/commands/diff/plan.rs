@@ -7,16 +7,13 @@ use crate::cli::commands::report;
 use crate::cli::output::{self, Access};
 use crate::cli::{CommandResult, EXIT_FINDINGS};
 use crate::compare::DiffGate;
+use crate::compare::consequences::gates::{ChangeGate, Reaction, reaction};
 use crate::compare::plan::ReviewedPlan;
 use crate::text::sanitize::plain;
 
 /// Prints a plan, and on stderr its notes and what it makes worse.
 pub(super) fn print(args: &DiffArgs, reviewed: &ReviewedPlan) -> CommandResult {
-    let ReviewedPlan {
-        plan,
-        report,
-        harms,
-    } = reviewed;
+    let ReviewedPlan { plan, report } = reviewed;
     for note in &plan.notes {
         output::print_message(&plain(note));
     }
@@ -26,13 +23,21 @@ pub(super) fn print(args: &DiffArgs, reviewed: &ReviewedPlan) -> CommandResult {
         output::print_message(&plain(note));
     }
 
-    for consequence in report.worse.iter().filter(|it| it.severity != Some("info")) {
+    let gate = if is_patch {
+        ChangeGate::Patch
+    } else {
+        ChangeGate::Plan
+    };
+    for consequence in report
+        .worse()
+        .filter(|it| reaction(gate, it.kind) != Reaction::Pass)
+    {
         output::print_message(&format_args!(
             "worse afterwards: {}",
             plain(&consequence.message)
         ));
     }
-    if is_patch && let Some(refusal) = harms.refusal(report, &args.fail_on) {
+    if is_patch && let Some(refusal) = report.refuse_patch(&args.fail_on) {
         output::print_message(&plain(&refusal));
         return Ok(EXIT_FINDINGS);
     }

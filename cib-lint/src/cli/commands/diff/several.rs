@@ -102,7 +102,7 @@ pub(super) fn run(args: &DiffArgs, clusters: Clusters, color: Color) -> CommandR
         };
         free_xml_trees(old.iter().flat_map(|old| &old.sources).chain(&new.sources));
         report.new = new.identity.title(&report.new);
-        report.worse.extend(findings);
+        report.consequences.extend(findings);
         report.add_hidden_settings(scope.hidden.as_ref());
         reports.push((report, args.strict || scope.args.strict));
     }

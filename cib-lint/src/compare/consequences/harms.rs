@@ -8,48 +8,61 @@ use cib_model::internal::{
     Phase, doubtful_drbd_score, is_drbd_constraint, manual_stops, predictions,
 };
 
-use super::Consequence;
-use super::consequence::{MAX_NAMES, consequence};
-use super::fencing::is_unfenceable;
-use crate::fencing::FencingReport;
+use super::{Consequence, Kind, MAX_NAMES};
 use crate::linter::project::Project;
 use crate::text::phrases::{name, short_list};
 
-/// Returns the harms that the change has not asked for, and what it leaves unmanaged.
+/// Returns the outages, and what else happens without a further failure.
 pub(super) fn immediate(diff: &Diff, old: &Project<'_>, new: &Project<'_>) -> Vec<Consequence> {
     let mut all = Vec::new();
-    all.extend(of_kind("outage", outages(diff, false)));
+    all.extend(outages(diff, false));
+    all.extend(outages(diff, true));
     for prediction in predictions(diff) {
         let Ok(effects) = prediction.effects else {
             continue;
         };
-        all.extend(of_kind("interruption", outages_between_steps(effects, new)));
+        all.extend(of_kind(
+            Kind::OutageBetweenSteps,
+            outages_between_steps(effects, new),
+        ));
         for node in &effects.pending_fencing {
             let pending = format!("the fencing of {} is pending, and may", name(node));
             let message = match prediction.phase {
                 Phase::Now => format!("{pending} now succeed at once"),
                 later => later.qualify(&format!("{pending} succeed")),
             };
-            all.push(consequence("fenced-node", message).about(vec![node.clone()]));
+            all.push(Consequence::new(Kind::NodeMayBeFenced, message).about(vec![node.clone()]));
         }
-        all.extend(of_kind("unmanaged", unmanaged(effects)));
+        all.extend(of_kind(Kind::Unmanaged, unmanaged(effects)));
         all.extend(of_kind(
-            "replication",
+            Kind::OutdatedData,
             doubtful_promotions(effects, old.cluster),
         ));
     }
-    all.extend(of_kind("replication", removed_drbd_constraints(diff)));
+    all.extend(of_kind(Kind::OutdatedData, removed_drbd_constraints(diff)));
     all
 }
 
-fn of_kind(kind: &'static str, messages: Vec<String>) -> impl Iterator<Item = Consequence> {
+fn of_kind(kind: Kind, messages: Vec<String>) -> impl Iterator<Item = Consequence> {
     messages
         .into_iter()
-        .map(move |message| consequence(kind, message))
+        .map(move |message| Consequence::new(kind, message))
 }
 
 /// Describes the outages that the change asks for, or the others. Services with the same outcome share a line.
-pub(super) fn outages(diff: &Diff, is_requested: bool) -> Vec<String> {
+fn outages(diff: &Diff, is_requested: bool) -> Vec<Consequence> {
+    let is_separation = |harm: &Harm| matches!(harm, Harm::Separated(_));
+    let mut all = predictions(diff)
+        .flat_map(|it| it.effects)
+        .flat_map(|it| &it.outages);
+    let kind = if is_requested {
+        Kind::RequestedOutage
+    } else if all.all(|outage| outage.is_requested || is_separation(&outage.harm)) {
+        Kind::Separation
+    } else {
+        Kind::Outage
+    };
+
     let mut lines = Vec::new();
     let mut seen = BTreeSet::new();
     for prediction in predictions(diff) {
@@ -68,47 +81,11 @@ pub(super) fn outages(diff: &Diff, is_requested: bool) -> Vec<String> {
         }
         for (harm, names) in by_harm {
             let predicate = predicate(harm, &names);
-            lines.push(
-                prediction
-                    .phase
-                    .qualify(&format!("{} {predicate}", short_list(&names, MAX_NAMES))),
-            );
+            let message = format!("{} {predicate}", short_list(&names, MAX_NAMES));
+            lines.push(Consequence::new(kind, prediction.phase.qualify(&message)));
         }
     }
     lines
-}
-
-/// Describes the nodes whose fencing the change makes due. `fencing` is that of the new configuration.
-pub(super) fn fenced_nodes(
-    diff: &Diff,
-    old: &Project<'_>,
-    fencing: Option<&FencingReport>,
-) -> Vec<Consequence> {
-    let mut all = Vec::new();
-    for prediction in predictions(diff) {
-        for node in prediction
-            .effects
-            .iter()
-            .flat_map(|effects| &effects.fenced)
-        {
-            let mut shown = node.clone();
-            old.secrets.hide_in_value(&mut shown);
-            let event = |predicate| {
-                prediction
-                    .phase
-                    .qualify(&format!("{} {predicate}", name(&shown)))
-            };
-            let message = if fencing.is_some_and(|report| is_unfenceable(node, report, old.cluster))
-            {
-                event("must be fenced")
-                    + ", but no device can fence it: Pacemaker then starts no service"
-            } else {
-                event("is fenced")
-            };
-            all.push(consequence("fenced-node", message).about(vec![shown]));
-        }
-    }
-    all
 }
 
 fn outages_between_steps(effects: &Effects, script: &Project<'_>) -> Vec<String> {
@@ -160,8 +137,8 @@ pub(super) fn stops_by_hand(
         } else {
             "disable it first, leave it unmanaged until it runs again, or write `ssh NODE` if the command runs elsewhere"
         };
-        all.push(consequence(
-            "manual-stop",
+        all.push(Consequence::new(
+            Kind::ManualStop,
             format!("in line {line}, `{program}` stops `{resource}`, which Pacemaker would recover as failed; {advice}"),
         ));
     }

@@ -1,24 +1,67 @@
-//! Finds the services that a change stops or moves.
+//! Finds what a change stops or moves, and its hidden side effects.
 
 use std::collections::BTreeSet;
 
 use cib_model::Cluster;
 use cib_model::diff::{Action, ActionKind, Effects};
-use cib_model::internal::Phase;
+use cib_model::internal::{Phase, predictions};
 use cib_model::text::{quote_value, truncated_list};
 use cib_model::value::DateTime;
 use cib_rules::internal::absent_node_advice;
 
 use super::fenced_nodes::advice_without_quorum;
-use super::{Hazard, HazardKind, MAX_NAMES};
+use super::{Consequence, Evidence, Kind, MAX_NAMES};
+use crate::compare::DiffReport;
 
-/// Returns the services that stop or move. Fence devices are no services.
-pub(super) fn find(
+/// Returns one consequence for all disruptive actions, now or after a maintenance.
+pub(super) fn disruption(report: &DiffReport) -> Option<Consequence> {
+    let later = report.after_maintenance.iter();
+    let mut actions = report
+        .actions
+        .iter()
+        .chain(later.clone().flat_map(|it| &it.actions));
+    let mut on_nodes = report
+        .fencing
+        .iter()
+        .chain(later.flat_map(|it| &it.fencing));
+    let subject = match actions.find(|action| action.disruptive && !report.is_harmless(action)) {
+        Some(action) => &action.resource,
+        None => &on_nodes.next()?.node,
+    };
+    let message = format!("Pacemaker disrupts {}", quote_value(subject));
+    Some(Consequence::new(Kind::Disruption, message))
+}
+
+pub(super) fn side_effects(report: &DiffReport) -> impl Iterator<Item = Consequence> {
+    report.traps.iter().map(|trap| {
+        Consequence::new(Kind::SideEffect, trap.message.clone())
+            .about(Vec::from_iter(trap.node.clone()))
+            .with_help(Some(trap.help.clone()))
+    })
+}
+
+/// Returns the services that stop or move in each phase. Fence devices are no services.
+pub(super) fn of_services(change: &Evidence<'_, '_, '_>) -> Vec<Consequence> {
+    let mut all = Vec::new();
+    if !change.needs(Kind::ServiceStops) && !change.needs(Kind::ServiceMoves) {
+        return all;
+    }
+    for prediction in predictions(change.diff) {
+        if let Ok(effects) = prediction.effects {
+            all.extend(change.in_phase(prediction, |clusters| {
+                in_phase(effects, prediction.phase, clusters, change.now())
+            }));
+        }
+    }
+    all
+}
+
+fn in_phase(
     effects: &Effects,
     phase: Phase,
     [old, new]: [&Cluster<'_>; 2],
     now: DateTime,
-) -> Vec<Hazard> {
+) -> Vec<Consequence> {
     // The recovery of a service that has failed everywhere is no harm.
     let instances = old.active_instances(now);
     let working: BTreeSet<_> = instances
@@ -35,7 +78,7 @@ pub(super) fn find(
             .actions
             .iter()
             .filter(|action| is_wanted(action))
-            // The fencing of that node is a hazard of its own.
+            // The fencing of that node is a consequence of its own.
             .filter(|action| {
                 action
                     .from
@@ -79,10 +122,10 @@ pub(super) fn find(
             .filter(is_service),
     );
 
-    let mut hazards = Vec::new();
+    let mut all = Vec::new();
     for (kind, verb, services) in [
-        (HazardKind::ServiceStops, "stops or interrupts", stopped),
-        (HazardKind::ServiceMoves, "moves", moved),
+        (Kind::ServiceStops, "stops or interrupts", stopped),
+        (Kind::ServiceMoves, "moves", moved),
     ] {
         if services.is_empty() {
             continue;
@@ -108,10 +151,8 @@ pub(super) fn find(
             Some(instance) => Some(absent_node_advice(old, instance.node)),
             None => advice_without_quorum(old),
         };
-        hazards.push(Hazard {
-            help,
-            ..kind.with_message(phase.qualify(&format!("Pacemaker {verb} {names}")) + &cause)
-        });
+        let message = phase.qualify(&format!("Pacemaker {verb} {names}")) + &cause;
+        all.push(Consequence::new(kind, message).with_help(help));
     }
-    hazards
+    all
 }

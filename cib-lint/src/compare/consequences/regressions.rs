@@ -10,15 +10,13 @@ use cib_rules::internal::{ids, traits};
 use cib_rules::{Area, Category, Severity};
 use foldhash::{HashMap, HashSet};
 
-use super::consequence::consequence;
 use super::failures::failures;
-use super::fencing::{lost_fallbacks, repaired_nodes, worse_nodes};
+use super::fencing::{advice_for_leftover, lost_fallbacks, repaired_nodes, worse_nodes};
 use super::findings::{Unmatched, only_in};
-use super::harms;
 use super::machines::{Retarget, retargets};
 use super::quorum::QuorumChange;
-use super::side::Side;
-use super::{Consequence, Listing};
+use super::{Consequence, Kind, Listing};
+use crate::compare::side::Side;
 use crate::fencing::{FencingReport, ListDetail};
 use crate::linter::Linter;
 use crate::linter::core_checks::changes::VerdictChanges;
@@ -71,21 +69,19 @@ struct SideFencing {
 
 /// What gets worse and better, and the fencing from which that follows.
 #[derive(Default)]
-pub(super) struct Regressions {
+pub(crate) struct Regressions {
     pub(super) worse: Vec<Consequence>,
     pub(super) better: Vec<Consequence>,
-    pub(super) state_warnings: Vec<Consequence>,
     /// The nodes whose fencing is no longer known.
-    pub(super) unknown_nodes: Vec<String>,
+    pub(crate) unknown_nodes: Vec<String>,
     /// The old and the new fencing, if both are known.
     pub(super) fencing: Option<(FencingReport, FencingReport)>,
-    pub(super) retargets: Vec<Retarget>,
-    pub(super) quorum: Option<QuorumChange>,
-    pub(super) advice_for_votes: Option<String>,
+    pub(crate) retargets: Vec<Retarget>,
+    pub(crate) quorum: Option<QuorumChange>,
 }
 
 /// Returns what gets worse and what gets better.
-pub(super) fn find(
+pub(crate) fn find(
     old: &Side<'_, '_>,
     new: &Side<'_, '_>,
     diff: &Diff,
@@ -95,10 +91,7 @@ pub(super) fn find(
     // difference without a change comes from the form.
     let shares_files = old.related.is_empty() || new.related.is_empty();
     if diff.changes.is_empty() && old.is_text != new.is_text && shares_files {
-        return Regressions {
-            worse: harms::immediate(diff, old.project, new.project),
-            ..Regressions::default()
-        };
+        return Regressions::default();
     }
 
     let old_fencing = old.fencing(new, old.project.cluster, linter);
@@ -155,11 +148,13 @@ pub(super) fn find(
         },
     );
 
-    let mut worse = harms::immediate(diff, old.project, new.project);
-    worse.extend(worse_nodes(&declining));
+    let mut worse = worse_nodes(&declining);
     let clusters = [old.project.cluster, new.project.cluster];
     let mut retargeted = Vec::new();
     if let (Some(before), Some(after)) = (&old_fencing.report, &new_fencing.report) {
+        if let Some(lost) = worse.iter_mut().find(|it| it.kind == Kind::FencingLost) {
+            lost.help = advice_for_leftover(clusters[0], after);
+        }
         worse.extend(lost_fallbacks(before, after));
         retargeted = retargets([before, after], clusters, &old_fencing.verdicts);
         for retarget in &mut retargeted {
@@ -167,12 +162,11 @@ pub(super) fn find(
         }
     }
     let quorum = QuorumChange::between(&old.quorum(new), &new.quorum(old), old.project.cluster);
-    if let Some(lost @ QuorumChange::Lost { .. }) = &quorum {
-        worse.push(consequence("quorum", lost.to_string()));
+    if let Some(change) = &quorum {
+        worse.push(change.describe(clusters[0], advice_for_votes(&new_review)));
     }
     worse.extend(failures(diff, clusters, true, &old_fencing.verdicts));
-    let (findings, state_warnings) = describe_new_findings(&appeared, &states);
-    worse.extend(findings);
+    worse.extend(describe_new_findings(&appeared, &states));
 
     let mut better = Vec::from_iter(repaired_nodes(&nodes));
     better.extend(failures(diff, clusters, false, &new_fencing.verdicts));
@@ -181,12 +175,10 @@ pub(super) fn find(
     Regressions {
         worse,
         better,
-        state_warnings,
         unknown_nodes: unknown,
         fencing: old_fencing.report.zip(new_fencing.report),
         retargets: retargeted,
         quorum,
-        advice_for_votes: advice_for_votes(&new_review),
     }
 }
 
@@ -211,11 +203,12 @@ fn take_state_warnings<'r>(findings: &mut Vec<Unmatched<'r>>) -> Vec<Unmatched<'
 
 /// Describes the new findings, and the warnings about a state. A leftover ban that restricts a service to one node has one of
 /// each, and both say that it cannot fail over.
-fn describe_new_findings(
-    findings: &[Unmatched<'_>],
-    states: &[Unmatched<'_>],
-) -> (Vec<Consequence>, Vec<Consequence>) {
-    let mut warnings: Vec<_> = states.iter().map(Unmatched::describe).collect();
+fn describe_new_findings(findings: &[Unmatched<'_>], states: &[Unmatched<'_>]) -> Vec<Consequence> {
+    let describe_state = |state: &Unmatched<'_>| Consequence {
+        kind: Kind::TemporaryState,
+        ..state.describe()
+    };
+    let mut warnings: Vec<_> = states.iter().map(describe_state).collect();
     let mut consequences = Vec::new();
     for new in findings {
         let mut consequence = new.describe();
@@ -235,7 +228,8 @@ fn describe_new_findings(
         }
         consequences.push(consequence);
     }
-    (consequences, warnings)
+    consequences.append(&mut warnings);
+    consequences
 }
 
 /// Joins the help of the findings that can explain why the survivors of a failure lack quorum.

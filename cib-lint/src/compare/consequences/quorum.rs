@@ -5,6 +5,9 @@ use std::fmt;
 use cib_model::Cluster;
 use cib_model::internal::{Quorum, has_diskless_sbd};
 use cib_model::text::{prose_list, quote_value};
+use cib_rules::internal::absent_node_advice;
+
+use super::{Consequence, Kind};
 
 /// A change for the worse in what the survivors of a failure may do.
 #[derive(Debug, Clone)]
@@ -68,6 +71,19 @@ impl QuorumChange {
             return Some(Self::Lost { failing, offline });
         }
         None
+    }
+
+    /// `advice_for_votes` is the help if all nodes are online.
+    pub(super) fn describe(
+        &self,
+        old: &Cluster<'_>,
+        advice_for_votes: Option<String>,
+    ) -> Consequence {
+        let Self::Lost { offline, .. } = self else {
+            return Consequence::new(Kind::QuorumUnknown, self.to_string());
+        };
+        let help = offline.first().map(|node| absent_node_advice(old, node));
+        Consequence::new(Kind::QuorumLost, self.to_string()).with_help(help.or(advice_for_votes))
     }
 }
 

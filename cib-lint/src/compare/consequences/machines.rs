@@ -6,6 +6,7 @@ use cib_model::internal::selectors;
 use cib_model::secrets::Secrets;
 use foldhash::HashMap;
 
+use super::{Consequence, Kind};
 use crate::fencing::{Device, FencedNode, FencingReport};
 use crate::linter::core_checks::verdict::{Fenceability, NodeVerdict};
 use crate::text::phrases::name;
@@ -17,12 +18,21 @@ pub(crate) struct Retarget {
     /// A sentence such as "`web1` is now fenced through `10.9.0.77` (was `10.9.0.1`)".
     pub(crate) message: String,
     /// Whether it gets another shared disk, which is no machine.
-    pub(super) is_disk: bool,
+    pub(crate) is_disk: bool,
     /// Whether the lint had reported that its old fencing does not work, or may not.
-    pub(super) is_repair: bool,
+    pub(crate) is_repair: bool,
 }
 
 impl Retarget {
+    pub(super) fn describe(&self) -> Consequence {
+        let kind = if self.is_repair {
+            Kind::MachineRepaired
+        } else {
+            Kind::MachineChanges
+        };
+        Consequence::new(kind, self.message.clone()).about(vec![self.node.clone()])
+    }
+
     pub(super) fn redact(&mut self, secrets: &Secrets<'_>) {
         secrets.hide_in_value(&mut self.node);
         secrets.hide_in_message(&mut self.message);

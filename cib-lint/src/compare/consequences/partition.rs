@@ -7,10 +7,10 @@ use cib_model::Cluster;
 use cib_model::internal::missing_without_quorum;
 use cib_model::text::{quote_value, truncated_list};
 
-use super::consequence::MAX_NAMES;
+use super::{Consequence, Kind, MAX_NAMES};
 
-/// Returns a description of the risk and the ways on, if a cluster has no quorum and lacks a member.
-pub(crate) fn describe_risk(cluster: &Cluster<'_>) -> Option<(String, String)> {
+/// Returns the risk and the ways on, if a cluster has no quorum and lacks a member.
+pub(super) fn find(cluster: &Cluster<'_>) -> Option<Consequence> {
     let missing = missing_without_quorum(cluster);
     let (verb, pronoun) = match missing.len() {
         0 => return None,
@@ -25,5 +25,5 @@ pub(crate) fn describe_risk(cluster: &Cluster<'_>) -> Option<(String, String)> {
     let advice = format!(
         "make the change on the side with quorum, or start the cluster on {names} first; otherwise, go on only after you have checked that {pronoun} off"
     );
-    Some((risk, advice))
+    Some(Consequence::new(Kind::NoQuorum, risk).with_help(Some(advice)))
 }

@@ -2,12 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use cib_model::internal::cannot_join;
 use cib_model::text::{quote_value, truncated_list};
 use cib_model::{Cluster, facts};
+use cib_rules::internal::absent_node_advice;
 use foldhash::HashMap;
 
-use super::Consequence;
-use super::consequence::{MAX_NAMES, consequence};
+use super::{Consequence, Kind, MAX_NAMES};
 use crate::fencing::{Coverage, Device, FencedNode, FencingReport};
 use crate::linter::core_checks::changes::{Decline, VerdictChanges, WorseNode};
 use crate::linter::core_checks::verdict::NodeVerdict;
@@ -17,11 +18,10 @@ use crate::text::phrases::short_list;
 pub(super) fn worse_nodes(nodes: &[WorseNode<'_>]) -> Vec<Consequence> {
     let mut groups: BTreeMap<_, Vec<&NodeVerdict>> = BTreeMap::new();
     for node in nodes {
-        // `hazards` refuses a change only for the kind `fencing`.
         let (kind, predicate) = match node.decline {
-            Decline::Broken if node.old.is_some() => ("fencing", "can no longer be fenced"),
-            Decline::LastDeviceLost => ("fencing", node.decline.predicate()),
-            Decline::Broken | Decline::Disputed => ("node-at-risk", node.decline.predicate()),
+            Decline::Broken if node.old.is_some() => (Kind::FencingLost, "can no longer be fenced"),
+            Decline::LastDeviceLost => (Kind::FencingLost, node.decline.predicate()),
+            Decline::Broken | Decline::Disputed => (Kind::NodeAtRisk, node.decline.predicate()),
         };
         groups.entry((kind, predicate)).or_default().push(node.new);
     }
@@ -32,21 +32,27 @@ pub(super) fn worse_nodes(nodes: &[WorseNode<'_>]) -> Vec<Consequence> {
         let message = format!("{} {predicate}", short_list(&names, MAX_NAMES));
         Consequence {
             rules: rules.into_iter().collect(),
-            ..consequence(kind, message).about(names)
+            ..Consequence::new(kind, message).about(names)
         }
     };
     groups.into_iter().map(describe).collect()
+}
+
+/// Advises to remove a node that cannot join, if it is among those without a device. It needs none, but its entry must go first.
+pub(super) fn advice_for_leftover(old: &Cluster<'_>, new: &FencingReport) -> Option<String> {
+    let leftover = new.gaps().find(|node| cannot_join(old, &node.name))?;
+    Some(absent_node_advice(old, &leftover.name))
 }
 
 /// Describes the nodes that could not be fenced, and now can.
 pub(super) fn repaired_nodes(changes: &VerdictChanges<'_>) -> Option<Consequence> {
     let names: Vec<_> = changes.repaired().map(|node| node.node.clone()).collect();
     let message = format!("{} can now be fenced", short_list(&names, MAX_NAMES));
-    (!names.is_empty()).then(|| consequence("fencing", message).about(names))
+    (!names.is_empty()).then(|| Consequence::new(Kind::FencingLost, message).about(names))
 }
 
 /// Returns a warning about the nodes whose fencing the new files no longer show.
-pub(super) fn describe_unknown(names: &[String]) -> Option<String> {
+pub(crate) fn describe_unknown(names: &[String]) -> Option<String> {
     let list = short_list(names, MAX_NAMES);
     (!names.is_empty())
         .then(|| format!("warning: after this change, the files do not show the fencing of {list}"))
@@ -90,13 +96,13 @@ pub(super) fn lost_fallbacks(old: &FencingReport, new: &FencingReport) -> Vec<Co
                 MAX_NAMES,
             ));
         }
-        all.push(consequence("fallback", message).about(nodes));
+        all.push(Consequence::new(Kind::FallbackLost, message).about(nodes));
     }
     all
 }
 
 /// Returns whether none of the nodes that are online in `cluster` can fence a node.
-pub(crate) fn is_unfenceable(name: &str, report: &FencingReport, cluster: &Cluster<'_>) -> bool {
+pub(super) fn is_unfenceable(name: &str, report: &FencingReport, cluster: &Cluster<'_>) -> bool {
     let Some(node) = report.nodes.iter().find(|node| node.name == name) else {
         return false;
     };

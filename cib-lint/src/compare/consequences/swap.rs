@@ -7,8 +7,9 @@ use cib_rules::Subject;
 use cib_rules::finding::Finding;
 use cib_rules::internal::MACHINE_OF_ANOTHER_NODE;
 
+use super::Consequence;
 use super::findings::describe_finding;
-use super::{Consequence, taken_machines};
+use super::taken_machines::TakenMachine;
 use crate::linter::Linter;
 use crate::linter::allow::describe_entry;
 use crate::linter::project::Project;
@@ -19,23 +20,22 @@ use crate::report::objects::quoted_names;
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Swap {
     /// At least one node.
-    pub(super) nodes: Vec<String>,
-    pub(super) message: String,
-    pub(super) help: String,
+    pub(crate) nodes: Vec<String>,
+    pub(crate) message: String,
+    pub(crate) help: String,
     /// The place of the first node's device in the user's new file.
     span: Span,
     /// The setting or comment because of which the finding fails no run.
-    pub(super) excuse: Option<Excuse>,
+    pub(crate) excuse: Option<Excuse>,
 }
 
 impl Swap {
     /// Also returns the finding as a consequence, unless the settings accept or ignore it.
     pub(super) fn find(
-        old: &Project<'_>,
+        taken: &[TakenMachine<'_>],
         new: &Project<'_>,
         linter: &Linter,
     ) -> Option<(Self, Option<Consequence>)> {
-        let taken = taken_machines::find(old.cluster, new.cluster);
         let first = taken.first()?;
         let mut nodes: Vec<_> = taken.iter().map(|taken| taken.node.to_owned()).collect();
         for node in &mut nodes {

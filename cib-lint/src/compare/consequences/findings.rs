@@ -3,8 +3,7 @@
 use cib_rules::Severity;
 use foldhash::HashMap;
 
-use super::Consequence;
-use super::consequence::consequence;
+use super::{Consequence, Kind};
 use crate::linter::known::{Form, KnownFindings, Novelty};
 use crate::linter::review::Review;
 use crate::report::ReportedFinding;
@@ -12,15 +11,15 @@ use crate::report::mistake::Renames;
 use crate::report::objects::{FencingGaps, with_open_objects};
 
 /// A finding without a counterpart.
-pub(super) struct Unmatched<'r> {
-    pub(super) finding: &'r ReportedFinding,
-    pub(super) novelty: Novelty,
+pub(crate) struct Unmatched<'r> {
+    pub(crate) finding: &'r ReportedFinding,
+    pub(crate) novelty: Novelty,
 }
 
 /// Returns the findings of `review` that the `other` one lacks, or has only in a milder form or for other objects.
 /// `renames` leads from the ids of the other side to those of this one. `gaps` are those of the other side, if its
 /// nodes are known.
-pub(super) fn only_in<'r>(
+pub(crate) fn only_in<'r>(
     review: &'r Review,
     other: &Review,
     renames: &Renames,
@@ -47,7 +46,7 @@ pub(super) fn only_in<'r>(
 
 impl Unmatched<'_> {
     /// Returns the objects that the other side lacks, if the finding lists its own.
-    pub(super) fn objects(&self) -> &[String] {
+    pub(crate) fn objects(&self) -> &[String] {
         match &self.novelty {
             Novelty::NewFor(objects) => objects,
             _ => &[],
@@ -55,14 +54,14 @@ impl Unmatched<'_> {
     }
 
     /// Returns whether the other side has the finding for some of its objects.
-    pub(super) fn is_partly_known(&self) -> bool {
+    pub(crate) fn is_partly_known(&self) -> bool {
         let objects = self.objects();
         let all = self.finding.objects.affected.len();
         !objects.is_empty() && objects.len() < all
     }
 
     /// Describes the finding, with the objects that the other side lacks if it has the rest.
-    pub(super) fn describe(&self) -> Consequence {
+    pub(crate) fn describe(&self) -> Consequence {
         let mut described = describe_finding(self.finding);
         if let objects @ [first, ..] = self.objects()
             && self.is_partly_known()
@@ -75,24 +74,26 @@ impl Unmatched<'_> {
     }
 }
 
-pub(super) fn describe_finding(finding: &ReportedFinding) -> Consequence {
+pub(crate) fn describe_finding(finding: &ReportedFinding) -> Consequence {
     let subject = &finding.subject;
+    let kind = match finding.severity {
+        Severity::Error => Kind::NewError,
+        Severity::Warning => Kind::NewWarning,
+        Severity::Info => Kind::NewInfo,
+    };
     Consequence {
         rule: Some(finding.rule.id),
-        severity: Some(finding.severity.name()),
+        severity: Some(finding.severity),
         subject: Some(subject.id.clone()),
         nodes: Vec::from_iter((subject.kind == "node").then(|| subject.id.clone())),
-        ..consequence("finding", finding.message.clone())
+        ..Consequence::new(kind, finding.message.clone())
     }
 }
 
 /// Gives the findings among these consequences their effective severity. `lint` reviews their side, with the causes and
 /// verdicts that a comparison does not need otherwise.
-pub(super) fn raise_severities(consequences: &mut [Consequence], lint: impl FnOnce() -> Review) {
-    let may_be_raised = |it: &Consequence| {
-        it.severity
-            .is_some_and(|name| name != Severity::Error.name())
-    };
+pub(crate) fn raise_severities(consequences: &mut [Consequence], lint: impl FnOnce() -> Review) {
+    let may_be_raised = |it: &Consequence| matches!(it.kind, Kind::NewWarning | Kind::NewInfo);
     if !consequences.iter().any(may_be_raised) {
         return;
     }
@@ -101,7 +102,7 @@ pub(super) fn raise_severities(consequences: &mut [Consequence], lint: impl FnOn
     let mut raised = HashMap::default();
     for (finding, severity) in review.effective_severities() {
         if severity > finding.severity {
-            raised.insert((finding.rule.id, &*finding.subject.id), severity.name());
+            raised.insert((finding.rule.id, &*finding.subject.id), severity);
         }
     }
     for consequence in consequences.iter_mut().filter(|it| may_be_raised(it)) {

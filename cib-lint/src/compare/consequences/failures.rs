@@ -1,16 +1,17 @@
 //! Describes the failures that have another outcome after a change.
 
 use std::collections::BTreeMap;
+use std::slice;
 
 use cib_model::Cluster;
 use cib_model::diff::{Change, ChangeKind, Diff, EventChange, Harm, ObjectKind};
-use cib_model::internal::{Phase, Prediction, predictions};
+use cib_model::internal::{Phase, Prediction, lost_failover, predictions};
+use cib_model::text::quote_value;
 use foldhash::{HashMap, HashSet};
 
-use super::consequence::{MAX_NAMES, consequence};
-use super::outcomes::{self, Outcome};
-use super::services::is_loss;
-use super::{Consequence, Listing, Weight};
+use super::{Consequence, Kind, Listing, MAX_NAMES};
+use crate::compare::outcomes::{self, Outcome};
+use crate::compare::services::is_loss;
 use crate::linter::core_checks::verdict::{Fenceability, NodeVerdict};
 use crate::text::phrases::short_list;
 
@@ -103,9 +104,13 @@ fn failures_in<'e>(
     let mut consequences = Vec::new();
     for line in &lines {
         let message = format!("{period}{}", outcomes::describe(line, new));
-        consequences.push(Consequence {
-            weight: weight(line[0].event, prediction.events),
-            ..consequence("failure", message)
+        let event = line[0].event;
+        consequences.push(match explain_lost_failover(event) {
+            Some(loss) => Consequence {
+                explanation: Some(prediction.phase.qualify(&loss)),
+                ..Consequence::new(Kind::FailoverLost, message)
+            },
+            None => Consequence::new(kind(event, prediction.events), message),
         });
     }
 
@@ -122,17 +127,25 @@ fn failures_in<'e>(
     consequences
 }
 
-/// `events` has all changed outcomes of the same phase.
-fn weight(event: &EventChange, events: &[EventChange]) -> Weight {
+fn explain_lost_failover(event: &EventChange) -> Option<String> {
+    let (service, node) = lost_failover(slice::from_ref(event))?;
+    let [service, node] = [service, node].map(quote_value);
+    Some(format!(
+        "{service} no longer survives the failure of {node}"
+    ))
+}
+
+/// Returns the kind of an event other than a lost failover. `events` has all changed outcomes of the same phase.
+fn kind(event: &EventChange, events: &[EventChange]) -> Kind {
     let spares_another = |other: &EventChange| {
         !other.is_worse && other.harm == Harm::Fenced && other.scenario == event.scenario
     };
     match event.harm {
-        _ if is_loss(event) => Weight::Reported,
-        Harm::MovesBack | Harm::Interrupted => Weight::Minor,
+        _ if is_loss(event) => Kind::RecoveryLost,
+        Harm::MovesBack | Harm::Interrupted => Kind::MinorFailure,
         // A service with `on-fail=fence` has moved to this node.
-        Harm::Fenced if events.iter().any(spares_another) => Weight::Minor,
-        _ => Weight::Warning,
+        Harm::Fenced if events.iter().any(spares_another) => Kind::MinorFailure,
+        _ => Kind::WorseFailure,
     }
 }
 

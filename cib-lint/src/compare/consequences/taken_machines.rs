@@ -10,11 +10,13 @@ use cib_model::text::quote_value;
 use cib_rules::internal::{IntendedList, TargetEvidence};
 use foldhash::{HashMap, HashSet};
 
+use super::{Consequence, Kind};
+
 /// The way on after a refusal.
-pub(crate) const ADVICE: &str = "check which node really runs on that machine, and go on only if the change corrects an earlier swap";
+const ADVICE: &str = "check which node really runs on that machine, and go on only if the change corrects an earlier swap";
 
 /// A node that gets the machine of another node, which is still in the cluster.
-pub(crate) struct TakenMachine<'c> {
+pub(super) struct TakenMachine<'c> {
     pub(super) node: &'c str,
     /// The id of the device that now switches it.
     pub(super) device: &'c str,
@@ -23,7 +25,7 @@ pub(crate) struct TakenMachine<'c> {
 }
 
 /// Returns one entry for each such node.
-pub(crate) fn find<'c>(old: &'c Cluster<'c>, new: &'c Cluster<'c>) -> Vec<TakenMachine<'c>> {
+pub(super) fn find<'c>(old: &'c Cluster<'c>, new: &'c Cluster<'c>) -> Vec<TakenMachine<'c>> {
     let [before, after] = [old, new].map(node_machines);
     let [old_index, new_index] = [&before, &after].map(|machines| MachineIndex::new(machines));
     let is_in_new_cluster = |node: &str| match new.nodes() {
@@ -143,6 +145,13 @@ impl<'m, 'c> MachineIndex<'m, 'c> {
     fn users_of(&self, machine: &Machine) -> impl Iterator<Item = &'m NodeMachine<'c>> {
         let namesakes = self.0.get(&*machine.name).into_iter().flatten().copied();
         namesakes.filter(|entry| entry.machine.may_be(machine))
+    }
+}
+
+impl TakenMachine<'_> {
+    pub(super) fn describe(&self) -> Consequence {
+        let consequence = Consequence::new(Kind::MachineOfAnotherNode, self.to_string());
+        consequence.with_help(Some(ADVICE.to_owned()))
     }
 }
 
