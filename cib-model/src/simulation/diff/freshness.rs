@@ -5,8 +5,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cib::{Attr, Cib, LrmOperation, NodeState};
 
+/// The start of the controller's id in the operations that `crm_simulate` writes, with the time of the simulation.
+const SIMULATOR: &str = "xxxxxxxx-";
+
 /// Returns whether the status of `new` is certainly newer than that of `old`.
 pub(super) fn is_newer(new: &Cib<'_>, old: &Cib<'_>) -> bool {
+    // `crm_ticket` also stamps a ticket that it grants on a file, so a grant can only speak against `new`.
+    if last_grant(old) > last_grant(new).max(Progress::of(new, &|_| true).time) {
+        return false;
+    }
+
     let compare = |counts: &dyn Fn(&NodeState<'_>) -> bool| {
         Progress::of(new, counts).compare(&Progress::of(old, counts))
     };
@@ -26,14 +34,14 @@ pub(super) fn is_newer(new: &Cib<'_>, old: &Cib<'_>) -> bool {
 /// The latest activity in a status section.
 #[derive(Default)]
 struct Progress<'c> {
-    /// The time of the latest operation or granted ticket, in seconds since the epoch.
+    /// The time of the latest operation, in seconds since the epoch.
     time: Option<i64>,
     /// The highest transition number of each controller. A new controller starts counting again.
     transitions: BTreeMap<&'c str, u64>,
 }
 
 impl<'c> Progress<'c> {
-    /// Reads the tickets, and the history of the nodes that `counts` selects.
+    /// Reads the history of the nodes that `counts` selects.
     fn of(cib: &'c Cib<'_>, counts: &dyn Fn(&NodeState<'_>) -> bool) -> Self {
         let mut progress = Self::default();
         for state in node_states(cib).filter(|state| counts(state)) {
@@ -44,14 +52,6 @@ impl<'c> Progress<'c> {
                     *highest = number.max(*highest);
                 }
             }
-        }
-
-        let tickets = cib.status.iter().flat_map(|status| &status.tickets);
-        for ticket in tickets.flat_map(|tickets| &tickets.states) {
-            let granted = ticket.last_granted.as_ref();
-            progress.time = progress
-                .time
-                .max(granted.and_then(|time| time.as_str().parse().ok()));
         }
         progress
     }
@@ -76,6 +76,15 @@ impl<'c> Progress<'c> {
     }
 }
 
+/// Returns the time at which a ticket was last granted, in seconds since the epoch.
+fn last_grant(cib: &Cib<'_>) -> Option<i64> {
+    let tickets = cib.status.iter().flat_map(|status| &status.tickets);
+    let states = tickets.flat_map(|tickets| &tickets.states);
+    states
+        .filter_map(|ticket| ticket.last_granted.as_ref()?.as_str().parse().ok())
+        .max()
+}
+
 /// Returns whether `new` has a lower version, or may have had one: a tool that edits a copy raises the epoch, and resets
 /// `num_updates`.
 fn may_have_earlier_version(new: &Cib<'_>, old: &Cib<'_>) -> bool {
@@ -98,8 +107,13 @@ fn nodes_with_history<'c>(cib: &'c Cib<'_>) -> BTreeSet<&'c str> {
     states.filter_map(name).collect()
 }
 
+/// Returns the operations that have really run.
 fn operations<'c, 'a>(state: &'c NodeState<'a>) -> impl Iterator<Item = &'c LrmOperation<'a>> {
     let lists = state.lrm.iter().flat_map(|lrm| &lrm.resources);
     let resources = lists.flat_map(|list| &list.resources);
-    resources.flat_map(|resource| &resource.operations)
+    let all = resources.flat_map(|resource| &resource.operations);
+    all.filter(|it| {
+        it.transition()
+            .is_none_or(|(controller, _)| !controller.starts_with(SIMULATOR))
+    })
 }
