@@ -17,7 +17,7 @@
 //! ```
 
 pub(crate) mod companions;
-mod damage;
+pub(crate) mod damage;
 pub(crate) mod decode;
 pub(crate) mod detect;
 pub(crate) mod host_files;

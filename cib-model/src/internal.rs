@@ -109,6 +109,7 @@ pub use crate::host::disk_name::DiskName;
 pub use crate::host::sbd::environment_file;
 pub use crate::host::sbd::sbd_variable_at;
 pub use crate::input::companions::GENERATED_COROSYNC;
+pub use crate::input::damage::damaged_hash;
 pub use crate::input::decode::decode_lossy;
 pub use crate::input::host_files::host_folder;
 pub use crate::libvirt::daemon::syntax::expected_syntax;

@@ -1,6 +1,8 @@
 //! Compares one cluster of a change that can touch several, such as a pull request. Each gets a report, even if it is new,
 //! is deleted, or cannot be compared.
 
+use std::collections::BTreeSet;
+
 use cib_model::SourceFile;
 use cib_model::internal::{Budget, Play};
 
@@ -11,12 +13,24 @@ use super::side::NewSide;
 use super::{Change, ChangeKind, Object, consequences::findings::describe_finding};
 use super::{CompareError, Consequence, DiffReport};
 use crate::linter::Linter;
-use crate::linter::project::{Project, cibs, unreadable_parts};
+use crate::linter::project::{Project, cibs, ensure_comparable, invalid_yaml, unreadable_parts};
 
 /// Returns the name of the CIB, or else that of the first file.
 fn main_name(sources: &[SourceFile]) -> &str {
     let main = cibs(sources).chain(sources).next();
     main.map_or("", SourceFile::name)
+}
+
+/// Returns whether the new files are valid, and differ from the old ones only in characters that are not ASCII.
+fn is_conversion(old: &[SourceFile], new: &[SourceFile]) -> bool {
+    let [before, after] = [old, new].map(|files| {
+        let texts = files.iter().map(|file| {
+            file.text()
+                .replace(|c: char| !c.is_ascii() || c == '\r', "")
+        });
+        texts.collect::<BTreeSet<_>>()
+    });
+    ensure_comparable(new).is_ok() && before == after
 }
 
 impl DiffReport {
@@ -74,6 +88,14 @@ impl DiffReport {
 
     /// Like [`of_versions`](Self::of_versions), for the review of a change, whose budget a large cluster exceeds.
     pub(crate) fn within_budget(old: &[SourceFile], new: &[SourceFile], linter: &Linter) -> Self {
+        // Ansible has never applied an old file with invalid YAML, so its repair may pass.
+        if let Some(error) = invalid_yaml(new) {
+            return Self {
+                obstacle: Some(Obstacle::InvalidYaml),
+                ..Self::unpredicted(old, new, &error.to_string())
+            };
+        }
+
         let fits = |project: &Project<'_>| {
             let cluster = project.cluster;
             Budget::admits_change(
@@ -94,7 +116,11 @@ impl DiffReport {
             let reason = error.to_string();
             let mut report = Self::unpredicted(old, new, reason.lines().next().unwrap_or_default());
             if let CompareError::InvalidBytes(_) = error {
-                report.obstacle = Some(Obstacle::Other);
+                report.obstacle = Some(if is_conversion(old, new) {
+                    Obstacle::Conversion
+                } else {
+                    Obstacle::InvalidBytes
+                });
             }
             report
         })

@@ -16,6 +16,12 @@ pub(crate) enum Obstacle {
     Include(Position),
     /// The output of pcs leaves out the attributes of the nodes.
     HiddenAttributes,
+    /// A file has invalid bytes outside its comments.
+    InvalidBytes,
+    /// The change only removes such bytes.
+    Conversion,
+    /// A new file is not valid YAML.
+    InvalidYaml,
     /// Only the reason of the report describes it.
     Other,
 }

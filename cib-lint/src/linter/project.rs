@@ -5,7 +5,7 @@ use std::fmt;
 use cib_model::host::HostFileKind;
 use cib_model::input::{Companions, DecodeError, FileKind, HostFiles, Translation};
 use cib_model::internal::{
-    CrmContext, Play, altering_damage, translate_in_context, without_surrounding_text,
+    CrmContext, Play, altering_damage, damaged_hash, translate_in_context, without_surrounding_text,
 };
 use cib_model::secrets::Secrets;
 use cib_model::{Cluster, SourceFile, Span, parse};
@@ -278,26 +278,41 @@ pub(crate) fn cibs(sources: &[SourceFile]) -> impl Iterator<Item = &SourceFile> 
 /// Fails if files cannot be compared: different invalid bytes give the same text. Those in comments do not matter, and
 /// neither do those in a node file such as `fstab`, whose values are not compared.
 pub(crate) fn ensure_comparable(sources: &[SourceFile]) -> Result<(), DecodeError> {
-    for source in sources {
-        if let Some(error) = source.invalid_bytes_outside_comments()
-            && HostFileKind::of(source).is_none()
-        {
-            return Err(error);
-        }
-    }
-    Ok(())
+    sources.iter().find_map(invalid_value).map_or(Ok(()), Err)
+}
+
+fn invalid_value(source: &SourceFile) -> Option<DecodeError> {
+    let error = source.invalid_bytes_outside_comments()?;
+    HostFileKind::of(source).is_none().then_some(error)
 }
 
 /// Returns whether two clusters have files with the same content, whatever their names and their order.
 pub(crate) fn have_same_texts(old: &[SourceFile], new: &[SourceFile]) -> bool {
-    if ensure_comparable(old).and(ensure_comparable(new)).is_err() {
-        return false;
-    }
-    let [mut old, mut new] =
-        [old, new].map(|files| files.iter().map(SourceFile::text).collect::<Vec<_>>());
+    let [mut old, mut new] = [old, new].map(|files| {
+        let contents = files
+            .iter()
+            .map(|file| (file.text(), invalid_value(file).and(damaged_hash(file))));
+        contents.collect::<Vec<_>>()
+    });
     old.sort_unstable();
     new.sort_unstable();
     old == new
+}
+
+/// Returns the error of a file of Ansible that is not valid YAML.
+pub(crate) fn invalid_yaml(sources: &[SourceFile]) -> Option<LoadError> {
+    cibs(sources).find_map(|source| {
+        let translation = Translation::of(source)?;
+        let error = translation.invalid_yaml()?;
+        let mut entries = vec![syntax::entry_at(
+            source,
+            error.span,
+            &error.message,
+            &Secrets::of(sources),
+        )];
+        locate_in_parts(&mut entries, source);
+        Some(LoadError::Unreadable(entries))
+    })
 }
 
 /// Returns the error for files that are joined, whose line numbers only the lint can resolve.

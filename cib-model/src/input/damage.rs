@@ -7,6 +7,11 @@ use super::{DecodeError, FileKind, SourceError};
 use crate::readers::{document::play::Play, translation::Translation};
 use crate::text::{Encoding, SourceFile, Span};
 
+/// Returns a value that tells apart two files with invalid bytes, which can have the same text. `None` for a valid file.
+pub fn damaged_hash(source: &SourceFile) -> Option<u64> {
+    source.damaged_hash
+}
+
 impl SourceFile {
     /// Returns an error for the first invalid byte of the file, if it has one.
     pub fn invalid_bytes(&self) -> Option<DecodeError> {
@@ -28,7 +33,7 @@ impl SourceFile {
 
         // In a guide, `#` can also be the prompt of a command.
         #[cfg(feature = "readers")]
-        if self.has_invalid_bytes
+        if self.damaged_hash.is_some()
             && let Some(translation) = Translation::of(self)
             && translation.source().text().contains(REPLACEMENT_CHARACTER)
         {
@@ -39,7 +44,7 @@ impl SourceFile {
 
     pub(crate) fn invalid_offsets(&self) -> impl Iterator<Item = u32> {
         // A valid file can have U+FFFD as an ordinary character.
-        let text = if self.has_invalid_bytes {
+        let text = if self.damaged_hash.is_some() {
             self.text()
         } else {
             ""

@@ -4,6 +4,7 @@
 mod tests;
 
 use std::borrow::Cow;
+use std::hash::{BuildHasher as _, BuildHasherDefault, DefaultHasher};
 use std::io::{self, Read as _};
 
 use crate::input::detect::{FileKind, is_translated};
@@ -139,7 +140,8 @@ pub enum EncodingError {
 pub fn decode_lossy(name: impl Into<String>, bytes: &[u8]) -> SourceFile {
     let (text, has_invalid_bytes) = Encoding::of(bytes).decode(bytes);
     let mut source = SourceFile::new(name, text);
-    source.has_invalid_bytes = has_invalid_bytes;
+    let hash = || BuildHasherDefault::<DefaultHasher>::new().hash_one(bytes);
+    source.damaged_hash = has_invalid_bytes.then(hash);
     source
 }
 
@@ -243,7 +245,7 @@ impl SourceFile {
     /// # Ok::<(), Box<dyn std::error::Error>>(())
     /// ```
     pub fn encode<'t>(&self, text: &'t str) -> Result<Cow<'t, [u8]>, EncodingError> {
-        if self.has_invalid_bytes || self.is_lossy {
+        if self.damaged_hash.is_some() || self.is_lossy {
             return Err(EncodingError::Lossy);
         }
 

@@ -314,6 +314,14 @@ impl Translation {
         &self.unread
     }
 
+    /// Returns the first of the [unread](Self::unread) parts that is a whole file of invalid YAML.
+    #[doc(hidden)]
+    pub fn invalid_yaml(&self) -> Option<&SyntaxError> {
+        self.unread
+            .iter()
+            .find(|error| error.kind == ErrorKind::InvalidYaml)
+    }
+
     /// Returns the diagnostics for valid commands that change the configuration but were not applied.
     pub fn ignored(&self) -> &[SyntaxError] {
         &self.ignored

@@ -10,6 +10,7 @@ use saphyr_parser::{Event, Marker, Parser, ScanError};
 
 use crate::readers::draft::SpannedText;
 use crate::text::hash::HashMap;
+use crate::text::syntax_error::ErrorKind;
 use crate::text::{Span, SyntaxError};
 use scalar::Scalar;
 
@@ -365,5 +366,5 @@ fn too_deep(span: Span) -> SyntaxError {
 }
 
 fn refusal(problem: &str, help: &str, span: Span) -> SyntaxError {
-    SyntaxError::new(span, problem, help)
+    SyntaxError::new(span, problem, help).with_kind(ErrorKind::InvalidYaml)
 }

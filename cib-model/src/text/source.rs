@@ -20,8 +20,9 @@ pub struct SourceFile {
     /// `None` if the text was not decoded from a file of its own.
     pub(crate) encoding: Option<Encoding>,
     pub(crate) compression: Option<Compression>,
-    /// Whether U+FFFD in the text stands for bytes that are invalid in the encoding.
-    pub(crate) has_invalid_bytes: bool,
+    /// Set if U+FFFD in the text stands for bytes that are invalid in the encoding. It is a hash of all bytes, because
+    /// different files then have the same text.
+    pub(crate) damaged_hash: Option<u64>,
     /// Whether encoding the text of the file gives other bytes than were read.
     pub(crate) is_lossy: bool,
     /// The major, minor and patch number of the program that reads the file.
@@ -89,7 +90,7 @@ pub struct Position {
 /// Returns the same text under another name.
 pub fn renamed(source: &SourceFile, name: String) -> SourceFile {
     SourceFile {
-        has_invalid_bytes: source.has_invalid_bytes,
+        damaged_hash: source.damaged_hash,
         encoding: source.encoding,
         play: source.play.clone(),
         ..SourceFile::new(name, source.text())
@@ -107,7 +108,7 @@ impl SourceFile {
             }),
             encoding: None,
             compression: None,
-            has_invalid_bytes: false,
+            damaged_hash: None,
             is_lossy: false,
             reader_release: None,
             play: None,
@@ -121,7 +122,7 @@ impl SourceFile {
         Self {
             encoding: self.encoding,
             compression: self.compression,
-            has_invalid_bytes: self.has_invalid_bytes,
+            damaged_hash: self.damaged_hash,
             is_lossy: self.is_lossy,
             reader_release: self.reader_release,
             // The spans of a play are valid only for its own text.

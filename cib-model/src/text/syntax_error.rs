@@ -32,6 +32,8 @@ pub(crate) enum ErrorKind {
     Alteration,
     /// The text has the conflict markers of a merge.
     MergeConflict,
+    /// The YAML cannot be parsed, so nothing in it is read.
+    InvalidYaml,
     Other,
 }
 

@@ -99,7 +99,8 @@ impl Play {
 
     fn into_source(self, name: &str, text: String, parts: &[&SourceFile]) -> SourceFile {
         let mut source = SourceFile::new(name, text);
-        source.has_invalid_bytes = parts.iter().any(|part| part.has_invalid_bytes);
+        let hashes = parts.iter().filter_map(|part| part.damaged_hash);
+        source.damaged_hash = hashes.reduce(u64::wrapping_add);
         source.play = Some(Arc::new(self));
         source
     }
