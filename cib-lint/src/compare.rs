@@ -76,7 +76,7 @@ pub struct DiffReport {
     /// A note if the new configuration is an earlier export of the same cluster, and so may undo later changes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub outdated: Option<String>,
-    /// A warning for each side whose text is damaged, so that the changes may not be the intended ones.
+    /// What the reader must know first: that a text is damaged, or that the cluster has no quorum.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub warnings: Vec<String>,
     /// Whether the actions could be predicted. If not, `actions` is empty and `reason` explains why.
@@ -124,6 +124,9 @@ pub struct DiffReport {
     pub(crate) retargets: Vec<consequences::machines::Retarget>,
     #[serde(skip)]
     pub(crate) swap: Option<consequences::swap::Swap>,
+    /// Whether the text of a side is damaged, so that the changes may not be the intended ones.
+    #[serde(skip)]
+    is_damaged: bool,
     /// Whether the new side is a script.
     #[serde(skip)]
     is_script: bool,

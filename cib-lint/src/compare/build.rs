@@ -141,6 +141,7 @@ impl DiffReport {
             } else {
                 outdated::note(old.cluster.cib, new.cluster.cib)
             },
+            is_damaged: !warnings.is_empty(),
             warnings,
             known: effects.is_some(),
             reason: diff

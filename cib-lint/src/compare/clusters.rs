@@ -201,6 +201,7 @@ impl DiffReport {
             retargets: Vec::new(),
             swap: None,
             has_assumptions: false,
+            is_damaged: false,
             is_script: false,
             services: Services::default(),
             obstacle: None,

@@ -46,7 +46,15 @@ fn with_clause(mut concerns: Vec<Concern>, clause: Option<String>) -> Vec<Concer
 impl DiffReport {
     /// Returns the concerns, the most serious first.
     pub(crate) fn concerns(&self) -> Vec<Concern> {
-        let mut concerns = self.machine_concerns();
+        let mut concerns = Vec::new();
+        for partition in self.warnings_of(Kind::NoQuorum) {
+            concerns.push(Concern {
+                help: partition.help.clone(),
+                clause: Some("the old export has no quorum".to_owned()),
+                ..Concern::new(partition.message.clone())
+            });
+        }
+        concerns.extend(self.machine_concerns());
         concerns.extend(self.services.describe_new_export().map(|clause| Concern {
             help: Some(
                 "run `cib-lint status` on the new export to see whether this change is the cause".to_owned(),
@@ -183,7 +191,8 @@ impl DiffReport {
             let fences_node = worse.kind.reported_as() == Some(ReportedAs::FencedNode);
             let is_covered = match worse.kind {
                 // The functions above describe these.
-                Kind::MachineChanges
+                Kind::NoQuorum
+                | Kind::MachineChanges
                 | Kind::Separation
                 | Kind::FailoverLost
                 | Kind::RecoveryLost

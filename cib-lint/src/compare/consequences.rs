@@ -113,6 +113,14 @@ impl Consequence {
         Self { help, ..self }
     }
 
+    /// Returns the message, followed by the help.
+    pub(crate) fn with_remedy(&self) -> String {
+        match &self.help {
+            Some(help) => format!("{}; {help}", self.message),
+            None => self.message.clone(),
+        }
+    }
+
     /// Returns whether a report lists it as worse than before.
     pub(crate) fn is_listed(&self) -> bool {
         self.kind.reported_as().is_some() && self.listing != Listing::Absent
@@ -185,7 +193,8 @@ impl DiffReport {
         };
         let (swap, swap_finding) = swap.unzip();
 
-        let mut all = Vec::from_iter(partition::find(old.cluster));
+        let is_written = self.has_changes() || change.writer.is_some();
+        let mut all = Vec::from_iter(partition::find(old.cluster).filter(|_| is_written));
         all.extend(taken.iter().map(taken_machines::TakenMachine::describe));
         all.extend(fenced_nodes::find(&change, &self.changes));
         all.extend(harms::stops_by_hand(
@@ -216,6 +225,9 @@ impl DiffReport {
         all.extend(swap_finding.flatten());
 
         self.consequences = all;
+        let warnings = self.with_reaction(ChangeGate::Disruption, Reaction::Warn);
+        let warnings: Vec<_> = warnings.map(Consequence::with_remedy).collect();
+        self.warnings.extend(warnings);
         self.better = better;
         self.retargets = retargets;
         self.swap = swap;

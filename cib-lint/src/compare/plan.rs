@@ -116,6 +116,9 @@ fn describe_changes(report: &DiffReport, cluster: &Identity) -> Vec<String> {
         "{PLAN_TITLE} for {}.",
         cluster.describe().unwrap_or_else(|| name(&report.old))
     ));
+    for warning in &report.warnings {
+        lines.extend(wrap_words(&format!("Warning: {warning}."), WIDTH));
+    }
     lines.push("Changes:".to_owned());
 
     for change in rows::change_lines(report) {

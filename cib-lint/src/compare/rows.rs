@@ -537,7 +537,10 @@ fn describe_result(report: &DiffReport) -> String {
             sentences.push(format!("When the maintenance ends: {}", parts.join(", ")));
         }
     }
-    if !report.warnings.is_empty() {
+    if report.has(ConsequenceKind::NoQuorum) {
+        sentences.insert(0, "No quorum".to_owned());
+    }
+    if report.is_damaged {
         sentences.insert(0, "Damaged text".to_owned());
     }
     let listed = report.worse().filter(|it| it.listing != Listing::Covered);
@@ -582,7 +585,7 @@ fn describe_result(report: &DiffReport) -> String {
     if states > 0 {
         sentences.push(count(states, "new warning") + " about a temporary state");
     }
-    if report.is_partly_checked() && report.warnings.is_empty() {
+    if report.is_partly_checked() && !report.is_damaged {
         sentences.push("Some effects are not checked".to_owned());
     }
     sentences.join(". ") + "."

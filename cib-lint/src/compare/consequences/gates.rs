@@ -105,8 +105,8 @@ pub(crate) fn reaction(gate: ChangeGate, kind: Kind) -> Reaction {
         Kind::MachineRepaired      => [Fail,  Pass,  Pass,  Pass, Pass, Pass,  Warn],
         Kind::MachineOfAnotherNode => [Pass,  Lint,  Lint,  Fail, Pass, Fail,  Fail],
 
-        // A fix changes a file, and no partition.
-        Kind::NoQuorum             => [Pass,  Pass,  Pass,  Fail, Pass, Pass,  Fail],
+        // A plan checks the quorum again when it runs. A fix changes a file, and no partition.
+        Kind::NoQuorum             => [Warn,  Warn,  Warn,  Fail, Warn, Pass,  Fail],
         Kind::QuorumLost           => [Pass,  Fail,  Warn,  Warn, Warn, Fail,  Fail],
         Kind::QuorumUnknown        => [Pass,  Pass,  Pass,  Pass, Pass, Fail,  Warn],
 

@@ -1,10 +1,18 @@
 # shellcheck shell=sh
 # shellcheck disable=SC2154 # The plan sets `stops_first`.
-work='' waiting='' applied=0 is_committing='' failed=0
+work='' waiting='' applied=0 is_committing='' failed=0 force='' needs_quorum=yes
 warn() { echo "$0: $1" >&2; }
 fail() { warn "$1"; exit 1; }
 # With an option such as `-f FILE` or `--dry-run`, the user does not expect the running cluster to change.
-case $* in '' | --force) ;; *) fail 'the only argument is --force; to try this plan on a file, set CIB_file' ;; esac
+for argument; do
+  # shellcheck disable=SC2034 # Not every step reads `force`.
+  case $argument in
+    '') ;;
+    --force) force=--force ;;
+    --missing-nodes-are-off) needs_quorum='' ;;
+    *) fail 'the only arguments are --force and --missing-nodes-are-off; to try this plan on a file, set CIB_file' ;;
+  esac
+done
 # A new plan for the same file would undo what has changed in the meantime.
 outdated() { fail "$1; start again from the current configuration: export it, repeat your edits or --fix, review, and write a new plan"; }
 is_live() { [ -z "${CIB_file-}" ]; }
@@ -59,11 +67,24 @@ prepare() {
   try_patch "$1" "$2"
   mv "$work/new.xml" "$work/old.xml"
 }
+# When the sides of a split rejoin, the CIB of one replaces that of the other as a whole.
+require_quorum() {
+  if [ -z "$needs_quorum" ] || ! is_live || [ -n "${CIB_shadow-}" ]; then return 0; fi
+  case $(corosync-quorumtool -s 2>/dev/null | grep '^Quorate:') in
+    *Yes*) return 0 ;;
+    *No*) ;;
+    # A remote node has no corosync. The CIB is only the second choice, because it is out of date after a start.
+    *) sed 1q "$trial" | grep -qE ' have-quorum="(0|false)"' || return 0 ;;
+  esac
+  warn 'this node has no quorum, and the missing nodes may be running the services: the changes of one side would be lost when they rejoin'
+  fail 'run this plan on a node with quorum, or start the missing nodes; only if you have checked that they are off, add --missing-nodes-are-off'
+}
 # Applies step $1 as one transaction, from the checksum $2 to $3. Then waits for the cluster.
 commit() {
   is_live && read_status
   if is_pending "$1"; then
     cibadmin --query >"$trial"
+    require_quorum
     has_checksum "$2" <"$trial" || outdated 'the configuration has changed'
     try_patch "$1" "$3"
     is_committing=yes

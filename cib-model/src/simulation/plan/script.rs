@@ -5,7 +5,7 @@ use crate::simulation::change::script::pcs::RELEASE_WORDS;
 use crate::text::{SourceFile, shell_word};
 
 const USAGE: &str = r#"# Run this plan on one node, which needs cib-lint. To try it on a file, set CIB_file. With the argument --force, it
-# overrides the validation of crm or pcs.
+# overrides the validation of crm or pcs. With --missing-nodes-are-off, it also runs on a node without quorum.
 #
 # The code below tries all steps on a copy, applies each as one transaction, and resumes if you run the plan again.
 set -eu
@@ -90,9 +90,6 @@ fn settings(steps: &[Step], ignored: &[String]) -> Vec<String> {
 
     let commands = || steps.iter().flat_map(|step| &step.commands);
     let uses = |variable: &str| commands().any(|command| command.contains(variable));
-    if uses("$force") {
-        lines.push("force=${1-}".to_owned());
-    }
     let is_pcs = commands().any(|command| command.starts_with("pcs "));
     if is_pcs && ["$operation", "$score", "$target"].into_iter().any(uses) {
         lines.push(format!(

@@ -42,6 +42,9 @@ pub(super) fn print(args: &DiffArgs, reviewed: &ReviewedPlan) -> CommandResult {
         return Ok(EXIT_FINDINGS);
     }
 
+    for warning in &report.warnings {
+        output::print_message(&format_args!("warning: {}", plain(warning)));
+    }
     if !report.has_changes() {
         output::print_message(&"nothing to change");
     }

@@ -42,6 +42,7 @@ const ROWS: &[(&str, &[Kind])] = &[
     ),
     ("fences a node through", &[Kind::MachineChanges]),
     ("has a [hidden side effect]", &[Kind::SideEffect]),
+    ("is made on a side", &[Kind::NoQuorum]),
     ("lets a service move back", &[Kind::MinorFailure]),
     ("restarts or moves a service", &[Kind::Disruption]),
     ("only starts, restarts or moves fence devices", &[]),
