@@ -192,7 +192,8 @@ impl HazardKind {
             | Kind::NewError
             | Kind::NewWarning
             | Kind::NewInfo
-            | Kind::TemporaryState
+            | Kind::StateError
+            | Kind::StateWarning
             | Kind::NeverRun => return None,
         })
     }

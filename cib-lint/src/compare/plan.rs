@@ -4,6 +4,7 @@ use cib_model::SourceFile;
 use cib_model::internal::{acts_on_cluster, add_review};
 use cib_model::plan::{Plan, PlanError, PlanFormat, PlanOptions};
 
+use super::consequences::findings::remove_accepted;
 use super::files::changed_files;
 use super::side::NewSide;
 use super::{CompareError, DiffReport, build, damage, outdated, rows, script};
@@ -96,6 +97,8 @@ pub(crate) fn reviewed_plan(
             std::slice::from_ref(&plan.result),
         ];
         let mut report = DiffReport::between(sides, old.project.analysed, NewSide::Change, linter)?;
+        // The result has no comments from the new files, and so none of their allows.
+        remove_accepted(&mut report.consequences, || new.findings(old, linter));
         if report.has_changes() {
             report.outdated = outdated::note(cib, new.project.cluster.cib);
         }

@@ -369,7 +369,7 @@ pub(super) fn lists(
 ) -> impl Iterator<Item = (&'static str, Style, Vec<String>)> {
     let worse = list_consequences(report.worse(), "new");
     let better = list_consequences(&report.better, "solved");
-    let state_warnings = report.of_kind(ConsequenceKind::TemporaryState);
+    let state_warnings = temporary_states(report);
     let mut subjects = state_warnings.clone().flat_map(|it| &it.subject);
     // DRBD removes its own constraint. Doing so by hand can promote outdated data.
     let states = if subjects.any(|id| is_drbd_constraint(id)) {
@@ -411,6 +411,11 @@ pub(super) fn lists(
         ),
     ];
     lists.into_iter().filter(|(.., items)| !items.is_empty())
+}
+
+fn temporary_states(report: &DiffReport) -> impl Iterator<Item = &Consequence> + Clone {
+    let errors = report.of_kind(ConsequenceKind::StateError);
+    errors.chain(report.of_kind(ConsequenceKind::StateWarning))
 }
 
 fn describe_state(change: &Change) -> String {
@@ -576,7 +581,7 @@ fn describe_result(report: &DiffReport) -> String {
         1 => sentences.push("1 failure scenario gets worse".to_owned()),
         failures => sentences.push(format!("{failures} failure scenarios get worse")),
     }
-    let states = report.of_kind(ConsequenceKind::TemporaryState).count();
+    let states = temporary_states(report).count();
     match worse(ReportedAs::Finding) {
         0 if states > 0 => {}
         0 => sentences.push("No new findings".to_owned()),

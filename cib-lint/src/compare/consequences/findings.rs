@@ -9,6 +9,7 @@ use crate::linter::review::Review;
 use crate::report::ReportedFinding;
 use crate::report::mistake::Renames;
 use crate::report::objects::{FencingGaps, with_open_objects};
+use crate::report::state::State;
 
 /// A finding without a counterpart.
 pub(crate) struct Unmatched<'r> {
@@ -74,19 +75,22 @@ impl Unmatched<'_> {
     }
 }
 
-pub(crate) fn describe_finding(finding: &ReportedFinding) -> Consequence {
-    let subject = &finding.subject;
-    let kind = match finding.severity {
+fn kind(severity: Severity) -> Kind {
+    match severity {
         Severity::Error => Kind::NewError,
         Severity::Warning => Kind::NewWarning,
         Severity::Info => Kind::NewInfo,
-    };
+    }
+}
+
+pub(crate) fn describe_finding(finding: &ReportedFinding) -> Consequence {
+    let subject = &finding.subject;
     Consequence {
         rule: Some(finding.rule.id),
         severity: Some(finding.severity),
         subject: Some(subject.id.clone()),
         nodes: Vec::from_iter((subject.kind == "node").then(|| subject.id.clone())),
-        ..Consequence::new(kind, finding.message.clone())
+        ..Consequence::new(kind(finding.severity), finding.message.clone())
     }
 }
 
@@ -108,5 +112,29 @@ pub(crate) fn raise_severities(consequences: &mut [Consequence], lint: impl FnOn
     for consequence in consequences.iter_mut().filter(|it| may_be_raised(it)) {
         let finding = consequence.rule.zip(consequence.subject.as_deref());
         consequence.raised_severity = finding.and_then(|key| raised.get(&key).copied());
+        consequence.kind = consequence.raised_severity.map_or(consequence.kind, kind);
     }
+}
+
+/// Removes the new errors that a review has accepted. `lint` makes that review.
+pub(crate) fn remove_accepted(consequences: &mut Vec<Consequence>, lint: impl FnOnce() -> Review) {
+    let is_error = |it: &Consequence| matches!(it.kind, Kind::NewError | Kind::StateError);
+    if !consequences.iter().any(is_error) {
+        return;
+    }
+
+    let review = lint();
+    let matches = |finding: &ReportedFinding, it: &Consequence| {
+        it.rule == Some(finding.rule.id) && it.subject.as_ref() == Some(&finding.subject.id)
+    };
+    consequences.retain(|it| {
+        let mut alike = review
+            .report
+            .all_findings()
+            .filter(|finding| matches(finding, it))
+            .peekable();
+        let is_accepted = alike.peek().is_some()
+            && alike.all(|finding| matches!(finding.state, State::Accepted { .. }));
+        !is_error(it) || !is_accepted
+    });
 }

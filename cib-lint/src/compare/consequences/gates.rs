@@ -116,11 +116,12 @@ pub(crate) fn reaction(gate: ChangeGate, kind: Kind) -> Reaction {
         Kind::MinorFailure         => [Pass,  Fail,  Pass,  Warn, Warn, Pass,  Pass],
 
         // `--fix` and cib-gen lint their result themselves.
-        Kind::NewError             => [Pass,  Fail,  Lint,  Warn, Warn, Pass,  Pass],
+        Kind::NewError             => [Pass,  Fail,  Lint,  Fail, Warn, Pass,  Pass],
         Kind::NewWarning           => [Pass,  Fail,  Lint,  Warn, Warn, Pass,  Pass],
         Kind::NewInfo              => [Pass,  Pass,  Pass,  Pass, Pass, Pass,  Pass],
         // For `diff`, the prediction judges what the state does.
-        Kind::TemporaryState       => [Pass,  Pass,  Lint,  Pass, Pass, Pass,  Pass],
+        Kind::StateError           => [Pass,  Pass,  Lint,  Fail, Pass, Pass,  Pass],
+        Kind::StateWarning         => [Pass,  Pass,  Lint,  Pass, Pass, Pass,  Pass],
 
         Kind::Unpredicted          => [Doubt, Doubt, Pass,  Pass, Pass, Doubt, Warn],
         Kind::NeverRun             => [Doubt, Doubt, Pass,  Pass, Pass, Pass,  Pass],

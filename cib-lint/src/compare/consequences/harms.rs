@@ -51,16 +51,10 @@ fn of_kind(kind: Kind, messages: Vec<String>) -> impl Iterator<Item = Consequenc
 
 /// Describes the outages that the change asks for, or the others. Services with the same outcome share a line.
 fn outages(diff: &Diff, is_requested: bool) -> Vec<Consequence> {
-    let is_separation = |harm: &Harm| matches!(harm, Harm::Separated(_));
-    let mut all = predictions(diff)
-        .flat_map(|it| it.effects)
-        .flat_map(|it| &it.outages);
-    let kind = if is_requested {
-        Kind::RequestedOutage
-    } else if all.all(|outage| outage.is_requested || is_separation(&outage.harm)) {
-        Kind::Separation
-    } else {
-        Kind::Outage
+    let kind = |harm: &Harm| match harm {
+        _ if is_requested => Kind::RequestedOutage,
+        Harm::Separated(_) => Kind::Separation,
+        _ => Kind::Outage,
     };
 
     let mut lines = Vec::new();
@@ -72,7 +66,9 @@ fn outages(diff: &Diff, is_requested: bool) -> Vec<Consequence> {
             .iter()
             .flat_map(|effects| &effects.outages)
         {
-            if outage.is_requested == is_requested && seen.insert(&outage.resource) {
+            if outage.is_requested == is_requested
+                && seen.insert((&outage.resource, kind(&outage.harm)))
+            {
                 by_harm
                     .entry(&outage.harm)
                     .or_default()
@@ -82,7 +78,10 @@ fn outages(diff: &Diff, is_requested: bool) -> Vec<Consequence> {
         for (harm, names) in by_harm {
             let predicate = predicate(harm, &names);
             let message = format!("{} {predicate}", short_list(&names, MAX_NAMES));
-            lines.push(Consequence::new(kind, prediction.phase.qualify(&message)));
+            lines.push(Consequence::new(
+                kind(harm),
+                prediction.phase.qualify(&message),
+            ));
         }
     }
     lines

@@ -78,8 +78,10 @@ pub enum ConsequenceKind {
     NewWarning,
     /// A new info.
     NewInfo,
-    /// A new warning about a temporary state, such as a standby.
-    TemporaryState,
+    /// A new error about a temporary state, such as a standby whose severity the settings raise.
+    StateError,
+    /// A new warning about such a state.
+    StateWarning,
 
     /// The actions cannot be predicted.
     Unpredicted,
@@ -140,7 +142,8 @@ impl ConsequenceKind {
             | Self::MachineOfAnotherNode
             | Self::NoQuorum
             | Self::QuorumUnknown
-            | Self::TemporaryState
+            | Self::StateError
+            | Self::StateWarning
             | Self::Unpredicted
             | Self::NeverRun
             | Self::FailuresUnpredicted => return None,

@@ -205,7 +205,10 @@ fn take_state_warnings<'r>(findings: &mut Vec<Unmatched<'r>>) -> Vec<Unmatched<'
 /// each, and both say that it cannot fail over.
 fn describe_new_findings(findings: &[Unmatched<'_>], states: &[Unmatched<'_>]) -> Vec<Consequence> {
     let describe_state = |state: &Unmatched<'_>| Consequence {
-        kind: Kind::TemporaryState,
+        kind: match state.finding.severity {
+            Severity::Error => Kind::StateError,
+            _ => Kind::StateWarning,
+        },
         ..state.describe()
     };
     let mut warnings: Vec<_> = states.iter().map(describe_state).collect();

@@ -12,7 +12,7 @@ const ROWS: &[(&str, &[Kind])] = &[
     ("leaves a node", &[Kind::FencingLost, Kind::NodeAtRisk]),
     ("[takes a service down]", &[Kind::Outage]),
     ("gives a node", &[Kind::MachineOfAnotherNode]),
-    ("adds a standby", &[Kind::TemporaryState]),
+    ("adds a standby", &[Kind::StateError, Kind::StateWarning]),
     (
         "removes a failover",
         &[
