@@ -76,7 +76,7 @@ pub struct DiffReport {
     /// A note if the new configuration is an earlier export of the same cluster, and so may undo later changes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub outdated: Option<String>,
-    /// What the reader must know first: that a text is damaged, or that the cluster has no quorum.
+    /// What the reader must know first: that a text is damaged, that the cluster has no quorum, or that it must be restarted.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub warnings: Vec<String>,
     /// Whether the actions could be predicted. If not, `actions` is empty and `reason` explains why.

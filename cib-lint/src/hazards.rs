@@ -184,6 +184,7 @@ impl HazardKind {
             | Kind::OutdatedData
             | Kind::Disruption
             | Kind::SideEffect
+            | Kind::ClusterRestart
             | Kind::NodeMayBeFenced
             | Kind::NodeAtRisk
             | Kind::RecoveryLost

@@ -11,6 +11,7 @@
 //! assert!(CorosyncConf::parse(&source).is_two_node());
 //! ```
 
+pub(crate) mod changes;
 mod nodes;
 mod parse;
 pub(crate) mod qdevice;

@@ -86,6 +86,7 @@ pub use crate::cluster::status::pending_fencing::{
 pub use crate::cluster::status::promotion_scores::{PromotionScores, ScoreOwner, promotion_scores};
 pub use crate::cluster::tickets::is_held_by_other_site;
 pub use crate::connection::empty::is_needed;
+pub use crate::corosync::changes::changed_corosync_settings;
 pub use crate::corosync::qdevice::{DeviceFault, device_faults};
 pub use crate::corosync::quorum::{heuristics_commands, heuristics_mode};
 pub use crate::corosync::running::{DeviceState, RunningMember, RunningVotes};

@@ -9,7 +9,7 @@
 //! assert_eq!(finding.subject.to_string(), "primitive[vip]");
 //! ```
 
-mod activation;
+pub(crate) mod activation;
 mod affected;
 pub(crate) mod disturbance;
 pub(crate) mod faults;

@@ -10,6 +10,7 @@ pub use crate::catalogue::{
     MACHINE_OF_ANOTHER_NODE, declared_traits, ids,
 };
 pub use crate::context::Skip;
+pub use crate::finding::activation::activation_steps;
 pub use crate::finding::disturbance::{missing_members, risk_of_enabling_fencing};
 pub use crate::finding::faults::Faults;
 pub use crate::host_lists::doubt::{Doubt, DoubtKind, TargetEvidence};

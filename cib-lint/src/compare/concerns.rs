@@ -54,6 +54,13 @@ impl DiffReport {
                 ..Concern::new(partition.message.clone())
             });
         }
+        for restart in self.warnings_of(Kind::ClusterRestart) {
+            concerns.push(Concern {
+                help: restart.help.clone(),
+                clause: Some(restart.message.clone()),
+                ..Concern::new(restart.message.clone())
+            });
+        }
         concerns.extend(self.machine_concerns());
         concerns.extend(self.services.describe_new_export().map(|clause| Concern {
             help: Some(
@@ -192,6 +199,7 @@ impl DiffReport {
             let is_covered = match worse.kind {
                 // The functions above describe these.
                 Kind::NoQuorum
+                | Kind::ClusterRestart
                 | Kind::MachineChanges
                 | Kind::Separation
                 | Kind::FailoverLost

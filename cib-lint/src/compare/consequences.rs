@@ -3,6 +3,7 @@
 //!
 //! `kind` and `gates` define the kinds and that table. Each other part finds the consequences of one subject.
 
+mod corosync;
 mod failures;
 mod fenced_nodes;
 pub(super) mod fencing;
@@ -33,7 +34,7 @@ pub use self::kind::ConsequenceKind;
 pub(super) use self::kind::ReportedAs;
 use self::regressions::Regressions;
 use self::swap::Swap;
-use super::DiffReport;
+use super::{DiffReport, Object};
 use crate::linter::analysis::after_maintenance;
 use crate::linter::project::Project;
 use crate::linter::{Config, Linter};
@@ -114,7 +115,7 @@ impl Consequence {
     }
 
     /// Returns the message, followed by the help.
-    pub(crate) fn with_remedy(&self) -> String {
+    fn with_remedy(&self) -> String {
         match &self.help {
             Some(help) => format!("{}; {help}", self.message),
             None => self.message.clone(),
@@ -195,6 +196,9 @@ impl DiffReport {
 
         let is_written = self.has_changes() || change.writer.is_some();
         let mut all = Vec::from_iter(partition::find(old.cluster).filter(|_| is_written));
+        if self.changes.iter().any(|it| it.object == Object::File) {
+            all.extend(corosync::find(old, new));
+        }
         all.extend(taken.iter().map(taken_machines::TakenMachine::describe));
         all.extend(fenced_nodes::find(&change, &self.changes));
         all.extend(harms::stops_by_hand(
@@ -224,10 +228,12 @@ impl DiffReport {
         }
         all.extend(swap_finding.flatten());
 
+        // These two have no other place in a report.
+        let leading = all
+            .iter()
+            .filter(|it| matches!(it.kind, Kind::NoQuorum | Kind::ClusterRestart));
+        self.warnings.extend(leading.map(Consequence::with_remedy));
         self.consequences = all;
-        let warnings = self.with_reaction(ChangeGate::Disruption, Reaction::Warn);
-        let warnings: Vec<_> = warnings.map(Consequence::with_remedy).collect();
-        self.warnings.extend(warnings);
         self.better = better;
         self.retargets = retargets;
         self.swap = swap;

@@ -34,7 +34,7 @@ impl Default for DiffGate {
 pub enum DiffResult {
     /// Any change, apart from the state that agents write
     Change,
-    /// A running service stops, restarts, moves or is demoted, fencing switches another machine, or there is a hidden side effect
+    /// A running service stops, restarts, moves or is demoted, fencing may switch another machine, corosync needs a restart, or there is a hidden side effect
     Disruption,
     /// A service goes down or is left unmanaged, a node loses fencing, a failure has a worse outcome, or there is a new error or warning
     Regression,

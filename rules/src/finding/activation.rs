@@ -22,14 +22,39 @@ const DEVICE: &str =
 
 /// Appends the steps that load settings or sections such as `quorum.two_node` to the advice that edits them.
 pub(crate) fn with_activation(advice: &str, cluster: &Cluster<'_>, settings: &[&str]) -> String {
+    with_next_step(advice, &loading_steps(cluster, settings))
+}
+
+/// Returns the steps that put a change of these settings into effect. With `may_concern_one_node`, the running nodes
+/// may have the new values already.
+pub fn activation_steps(
+    cluster: &Cluster<'_>,
+    settings: &[&str],
+    may_concern_one_node: bool,
+) -> String {
+    // A stop of the whole cluster also loads any change of the votes.
+    if !settings.iter().copied().any(corosync_needs_same_value) {
+        return loading_steps(cluster, settings);
+    }
+    let step = if may_concern_one_node {
+        ON_ONE_OR_ALL_NODES
+    } else {
+        ON_ALL_NODES
+    };
+    with_device_step(step.to_owned(), settings)
+}
+
+fn loading_steps(cluster: &Cluster<'_>, settings: &[&str]) -> String {
     let step = match reload_endangers_sbd(cluster, settings) {
         Some(true) => RESTART_FOR_SBD,
         _ if settings.iter().copied().any(corosync_needs_restart) => RESTART,
         Some(false) => RELOAD,
         None => RELOAD_WITHOUT_SBD,
     };
-    let step = format!("copy corosync.conf to all nodes, and {step}");
-    with_device_step(with_next_step(advice, &step), settings)
+    with_device_step(
+        format!("copy corosync.conf to all nodes, and {step}"),
+        settings,
+    )
 }
 
 /// Appends a step to advice, which may be a question.
@@ -92,15 +117,10 @@ impl Finding {
             return;
         };
 
-        // A stop of the whole cluster also loads any change of the votes.
         if settings.iter().copied().any(corosync_needs_same_value) {
-            let step = if self.may_concern_one_node {
-                ON_ONE_OR_ALL_NODES
-            } else {
-                ON_ALL_NODES
-            };
+            let steps = activation_steps(cluster, &settings, self.may_concern_one_node);
             let joint = if help.ends_with('?') { " If so," } else { ";" };
-            *help = with_device_step(format!("{help}{joint} {step}"), &settings);
+            *help = format!("{help}{joint} {steps}");
             return;
         }
 

@@ -89,6 +89,8 @@ pub(crate) fn reaction(gate: ChangeGate, kind: Kind) -> Reaction {
         Kind::ServiceStops         => [Pass,  Pass,  Pass,  Pass, Pass, Pass,  Fail],
         Kind::ServiceMoves         => [Pass,  Pass,  Pass,  Pass, Pass, Pass,  Warn],
         Kind::SideEffect           => [Fail,  Pass,  Warn,  Pass, Pass, Pass,  Pass],
+        // The last four gates write only the CIB.
+        Kind::ClusterRestart       => [Fail,  Pass,  Warn,  Pass, Pass, Pass,  Pass],
 
         Kind::OnlineNodeFenced     => [Fail,  Fail,  Warn,  Fail, Warn, Fail,  Fail],
         Kind::LostNodeFenced       => [Fail,  Fail,  Warn,  Fail, Warn, Fail,  Warn],

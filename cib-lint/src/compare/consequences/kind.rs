@@ -29,6 +29,8 @@ pub enum ConsequenceKind {
     ServiceMoves,
     /// A change does more than it seems to.
     SideEffect,
+    /// A changed setting of `corosync.conf` needs a stop or a restart of the whole cluster.
+    ClusterRestart,
 
     /// A node that is online is fenced, at once or when the maintenance ends.
     OnlineNodeFenced,
@@ -135,6 +137,7 @@ impl ConsequenceKind {
             | Self::ServiceStops
             | Self::ServiceMoves
             | Self::SideEffect
+            | Self::ClusterRestart
             | Self::FenceRace
             | Self::SurvivorChanges
             | Self::MachineChanges

@@ -42,6 +42,10 @@ const ROWS: &[(&str, &[Kind])] = &[
     ),
     ("fences a node through", &[Kind::MachineChanges]),
     ("has a [hidden side effect]", &[Kind::SideEffect]),
+    (
+        "changes a setting of `corosync.conf`",
+        &[Kind::ClusterRestart],
+    ),
     ("is made on a side", &[Kind::NoQuorum]),
     ("lets a service move back", &[Kind::MinorFailure]),
     ("restarts or moves a service", &[Kind::Disruption]),
