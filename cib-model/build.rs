@@ -12,6 +12,8 @@ mod connections;
 mod constraints;
 #[path = "build/corosync.rs"]
 mod corosync;
+#[path = "build/fence_routes.rs"]
+mod fence_routes;
 #[path = "build/fence_values.rs"]
 mod fence_values;
 #[path = "build/grammar.rs"]
@@ -323,6 +325,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     nodes::write(&mut code)?;
     status::write(&mut code)?;
     synonyms::write(&mut code)?;
+    fence_routes::write(&mut code)?;
     host::write(&mut code)?;
     profiles::write(&mut code)?;
     rules::write(&mut code)?;

@@ -122,7 +122,7 @@ pub enum HazardKind {
     FenceRace,
     /// The node that survived a split is no longer sure to.
     SurvivorChanges,
-    /// The fencing of a node switches another machine.
+    /// The fencing of a node switches another machine, or may do so.
     MachineChanges,
     /// A node that has crashed, or was never seen, is fenced.
     LostNodeFenced,
@@ -164,7 +164,9 @@ impl HazardKind {
             Kind::FencingLost => Self::FencingLost,
             Kind::FenceRace => Self::FenceRace,
             Kind::SurvivorChanges => Self::SurvivorChanges,
-            Kind::MachineChanges | Kind::MachineRepaired => Self::MachineChanges,
+            Kind::MachineChanges | Kind::MachineMayChange | Kind::MachineRepaired => {
+                Self::MachineChanges
+            }
             Kind::LostNodeFenced => Self::LostNodeFenced,
             Kind::ServiceMoves => Self::ServiceMoves,
             Kind::Unpredicted | Kind::FailuresUnpredicted => Self::Unpredicted,

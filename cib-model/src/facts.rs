@@ -19,6 +19,7 @@ pub(crate) mod corosync;
 mod dependencies;
 mod drbd;
 pub(crate) mod fence_parameters;
+pub(crate) mod fence_routes;
 pub(crate) mod fence_values;
 mod libvirt;
 pub(crate) mod pacemaker;

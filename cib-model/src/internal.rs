@@ -31,6 +31,7 @@ pub use crate::cluster::fencing::coverage::depends_on_itself;
 pub use crate::cluster::fencing::device::bans::{
     is_plain_location, misplaced_ban, other_banned_node, sole_ban,
 };
+pub use crate::cluster::fencing::device::route_changes::{RouteChange, route_changes};
 pub use crate::cluster::fencing::device::selectors::{SELECTORS, selectors};
 pub use crate::cluster::fencing::expired_bans::{
     ExpiredBan, describe_lingering_bans, expired_bans, lingering_bans,

@@ -9,6 +9,7 @@
 //! ```
 
 pub(crate) mod daemon;
+pub(crate) mod daemon_changes;
 pub(crate) mod domain;
 pub(crate) mod uri;
 

@@ -89,17 +89,31 @@ impl DiffReport {
     /// Returns a clause such as "`oak` is now fenced through another machine". It leaves out what an open finding reports.
     pub(crate) fn machine_clause(&self) -> Option<String> {
         let swap = self.swap.as_ref().filter(|swap| swap.excuse.is_some());
-        let mut nodes = swap.map_or_else(Vec::new, |swap| swap.nodes.clone());
-        let is_disk = nodes.is_empty() && self.other_retargets().all(|retarget| retarget.is_disk);
-        nodes.extend(self.other_retargets().map(|retarget| retarget.node.clone()));
+        let mut swapped = swap.map_or_else(Vec::new, |swap| swap.nodes.clone());
+        let mut clauses = Vec::new();
+        for is_certain in [true, false] {
+            let alike = || {
+                self.other_retargets()
+                    .filter(|it| it.is_certain == is_certain)
+            };
+            let mut nodes = std::mem::take(&mut swapped);
+            let is_disk = nodes.is_empty() && alike().all(|retarget| retarget.is_disk);
+            nodes.extend(alike().map(|retarget| retarget.node.clone()));
 
-        let noun = if is_disk { "disk" } else { "machine" };
-        let names = quoted_names(&nodes);
-        match nodes.len() {
-            0 => None,
-            1 => Some(format!("{names} is now fenced through another {noun}")),
-            _ => Some(format!("{names} are now fenced through other {noun}s")),
+            let noun = if is_disk { "disk" } else { "machine" };
+            let [is, are] = if is_certain {
+                ["is now", "are now"]
+            } else {
+                ["may be"; 2]
+            };
+            let names = quoted_names(&nodes);
+            match nodes.len() {
+                0 => {}
+                1 => clauses.push(format!("{names} {is} fenced through another {noun}")),
+                _ => clauses.push(format!("{names} {are} fenced through other {noun}s")),
+            }
         }
+        (!clauses.is_empty()).then(|| clauses.join("; "))
     }
 
     /// Returns the retargeted nodes that do not get the machine of another.
@@ -131,7 +145,8 @@ impl DiffReport {
             });
         }
         let swapped = self.swap.as_ref().map_or_default(|swap| &swap.nodes[..]);
-        for retarget in self.warnings_of(Kind::MachineChanges) {
+        let certain = self.warnings_of(Kind::MachineChanges);
+        for retarget in certain.chain(self.warnings_of(Kind::MachineMayChange)) {
             if !retarget.nodes.iter().any(|node| swapped.contains(node)) {
                 concerns.push(Concern {
                     nodes: retarget.nodes.clone(),
@@ -201,6 +216,7 @@ impl DiffReport {
                 Kind::NoQuorum
                 | Kind::ClusterRestart
                 | Kind::MachineChanges
+                | Kind::MachineMayChange
                 | Kind::Separation
                 | Kind::FailoverLost
                 | Kind::RecoveryLost

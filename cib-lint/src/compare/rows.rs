@@ -581,6 +581,8 @@ fn describe_result(report: &DiffReport) -> String {
     }
     if report.has(ConsequenceKind::MachineChanges) || report.has(ConsequenceKind::MachineRepaired) {
         sentences.push("Fencing switches another machine".to_owned());
+    } else if report.has(ConsequenceKind::MachineMayChange) {
+        sentences.push("Fencing may switch another machine".to_owned());
     }
     match worse(ReportedAs::Failure) {
         0 => {}

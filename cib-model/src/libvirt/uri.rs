@@ -335,7 +335,7 @@ impl<'a> LibvirtUri<'a> {
     }
 
     /// Returns whether a fence agent, which runs as root, reaches root's daemon. Only ssh logs in as another user.
-    fn is_served_as_root(&self) -> bool {
+    pub(super) fn is_served_as_root(&self) -> bool {
         match &self.user {
             Some(user) if self.is_ssh() => user.decoded().split(':').next() == Some("root"),
             _ => !self.is_command(),

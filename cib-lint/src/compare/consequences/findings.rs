@@ -15,6 +15,8 @@ use crate::report::state::State;
 pub(crate) struct Unmatched<'r> {
     pub(crate) finding: &'r ReportedFinding,
     pub(crate) novelty: Novelty,
+    /// Whether it is in the first file, and not in a related one.
+    pub(super) is_in_cib: bool,
 }
 
 /// Returns the findings of `review` that the `other` one lacks, or has only in a milder form or for other objects.
@@ -34,11 +36,15 @@ pub(crate) fn only_in<'r>(
     known.set_gaps(gaps);
 
     let mut only = Vec::new();
-    for file in &review.report.files {
+    for (index, file) in review.report.files.iter().enumerate() {
         let results = known.compare(file);
         for (finding, novelty) in file.findings().zip(results) {
             if novelty != Novelty::Known {
-                only.push(Unmatched { finding, novelty });
+                only.push(Unmatched {
+                    finding,
+                    novelty,
+                    is_in_cib: index == 0,
+                });
             }
         }
     }

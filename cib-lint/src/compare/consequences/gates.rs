@@ -104,6 +104,7 @@ pub(crate) fn reaction(gate: ChangeGate, kind: Kind) -> Reaction {
         Kind::FenceRace            => [Pass,  Lint,  Lint,  Pass, Pass, race,  race],
         Kind::SurvivorChanges      => [Pass,  Pass,  Pass,  Pass, Pass, Pass,  other_survivor],
         Kind::MachineChanges       => [Fail,  Pass,  Warn,  Pass, Pass, Pass,  Warn],
+        Kind::MachineMayChange     => [Fail,  Pass,  Warn,  Pass, Pass, Pass,  Warn],
         Kind::MachineRepaired      => [Fail,  Pass,  Pass,  Pass, Pass, Pass,  Warn],
         Kind::MachineOfAnotherNode => [Pass,  Lint,  Lint,  Fail, Pass, Fail,  Fail],
 

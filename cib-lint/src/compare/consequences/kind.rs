@@ -53,7 +53,9 @@ pub enum ConsequenceKind {
     SurvivorChanges,
     /// The fencing of a node switches another machine.
     MachineChanges,
-    /// The same for a node whose fencing did not work.
+    /// It may do so, because a parameter has changed that is not known to be harmless.
+    MachineMayChange,
+    /// Either, for a node whose fencing did not work.
     MachineRepaired,
     /// A node gets the machine of another node that is still in the cluster.
     MachineOfAnotherNode,
@@ -141,6 +143,7 @@ impl ConsequenceKind {
             | Self::FenceRace
             | Self::SurvivorChanges
             | Self::MachineChanges
+            | Self::MachineMayChange
             | Self::MachineRepaired
             | Self::MachineOfAnotherNode
             | Self::NoQuorum

@@ -1,17 +1,22 @@
 //! Finds the nodes whose fencing switches another machine after a change.
 
-use cib_model::Cluster;
+use cib_model::cib::Setting;
 use cib_model::cluster::FenceDevice;
-use cib_model::internal::selectors;
+use cib_model::facts::Through;
+use cib_model::internal::{RouteChange, route_changes, selectors};
 use cib_model::secrets::Secrets;
+use cib_model::text::quote_value;
+use cib_model::{Cluster, Span};
 use foldhash::HashMap;
 
 use super::{Consequence, Kind};
 use crate::fencing::{Device, FencedNode, FencingReport};
 use crate::linter::core_checks::verdict::{Fenceability, NodeVerdict};
+use crate::linter::project::Project;
+use crate::report::objects::quoted_names;
 use crate::text::phrases::name;
 
-/// A node whose fencing loses one machine and gains another.
+/// A node whose fencing loses one machine and gains another, or may do so.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Retarget {
     pub(crate) node: String,
@@ -19,6 +24,8 @@ pub(crate) struct Retarget {
     pub(crate) message: String,
     /// Whether it gets another shared disk, which is no machine.
     pub(crate) is_disk: bool,
+    /// False if a parameter has changed that may or may not select a machine.
+    pub(crate) is_certain: bool,
     /// Whether the lint had reported that its old fencing does not work, or may not.
     pub(crate) is_repair: bool,
 }
@@ -27,8 +34,10 @@ impl Retarget {
     pub(super) fn describe(&self) -> Consequence {
         let kind = if self.is_repair {
             Kind::MachineRepaired
-        } else {
+        } else if self.is_certain {
             Kind::MachineChanges
+        } else {
+            Kind::MachineMayChange
         };
         Consequence::new(kind, self.message.clone()).about(vec![self.node.clone()])
     }
@@ -39,38 +48,166 @@ impl Retarget {
     }
 }
 
-/// Compares the machines of each node. A further device is no retargeting.
+/// One side of a comparison of machines.
+pub(super) struct Fencing<'f, 'p> {
+    pub(super) project: &'f Project<'p>,
+    pub(super) report: &'f FencingReport,
+    pub(super) verdicts: &'f [NodeVerdict],
+}
+
+/// Compares the machines of each node. A further device is no retargeting. `mistakes` are the places in the old file that the
+/// solved findings point at.
 pub(super) fn retargets(
-    [old, new]: [&FencingReport; 2],
-    [old_cluster, new_cluster]: [&Cluster<'_>; 2],
-    old_verdicts: &[NodeVerdict],
+    old: &Fencing<'_, '_>,
+    new: &Fencing<'_, '_>,
+    mistakes: &[Span],
 ) -> Vec<Retarget> {
-    let old_nodes: HashMap<_, _> = old.nodes.iter().map(|node| (&node.name, node)).collect();
+    let old_nodes: HashMap<_, _> = old
+        .report
+        .nodes
+        .iter()
+        .map(|node| (&node.name, node))
+        .collect();
+    let [old_verdicts, new_verdicts] = [old.verdicts, new.verdicts].map(|verdicts| {
+        verdicts
+            .iter()
+            .map(|it| (&it.node, it))
+            .collect::<HashMap<_, _>>()
+    });
 
     let mut retargets = Vec::new();
-    for node in &new.nodes {
+    for node in &new.report.nodes {
         let Some(old_node) = old_nodes.get(&node.name) else {
             continue;
         };
+        let faulty = old_verdicts
+            .get(&node.name)
+            .filter(|old| matches!(old.verdict, Fenceability::Broken | Fenceability::Disputed));
+        let loses_fault = faulty
+            .zip(new_verdicts.get(&node.name))
+            .is_some_and(|(old, new)| old.rules.iter().any(|rule| !new.rules.contains(rule)));
 
-        let before = machines(old_node, old_cluster);
-        let after = machines(node, new_cluster);
-        if let Some(lost) = first_missing(&before, &after)
-            && let Some(gained) = first_missing(&after, &before)
-        {
-            let is_repair = old_verdicts.iter().any(|old| {
-                old.node == node.name
-                    && matches!(old.verdict, Fenceability::Broken | Fenceability::Disputed)
-            });
+        let before = machines(old_node, old.project.cluster);
+        let after = machines(node, new.project.cluster);
+        let parameters = Parameters {
+            old: old.project,
+            new: new.project,
+            mistakes,
+            loses_fault,
+        };
+        if let Some(retarget) = compare(&node.name, &before, &after, &parameters) {
             retargets.push(Retarget {
-                node: node.name.clone(),
-                message: describe(&node.name, lost, gained),
-                is_disk: gained.kind == PlugKind::Slot,
-                is_repair,
+                is_repair: faulty.is_some(),
+                ..retarget
             });
         }
     }
     retargets
+}
+
+/// Compares the addresses and plugs of a node's machines, and then the other parameters of their devices.
+fn compare(
+    node: &str,
+    before: &[Machine<'_>],
+    after: &[Machine<'_>],
+    parameters: &Parameters<'_, '_, '_>,
+) -> Option<Retarget> {
+    let retarget = |message, gained: &Machine<'_>, is_certain| Retarget {
+        node: node.to_owned(),
+        message,
+        is_disk: gained.kind == PlugKind::Slot,
+        is_certain,
+        is_repair: false,
+    };
+    let lost = before
+        .iter()
+        .find(|old| old.counterparts(after).next().is_none());
+    let gained = after
+        .iter()
+        .find(|new| new.counterparts(before).next().is_none());
+    if let (Some(lost), Some(gained)) = (lost, gained) {
+        return Some(retarget(describe(node, lost, gained), gained, true));
+    }
+
+    let differ = |old: &Machine<'_>, new: &Machine<'_>| !parameters.changes(old, new).is_empty();
+    let mut lost = before
+        .iter()
+        .filter(|old| old.counterparts(after).all(|new| differ(old, new)));
+    let (lost, gained) = lost.find_map(|old| {
+        let is_gained = |new: &&Machine<'_>| new.counterparts(before).all(|old| differ(old, new));
+        Some((old, old.counterparts(after).find(is_gained)?))
+    })?;
+
+    let changes = parameters.changes(lost, gained);
+    let is_certain = changes.iter().any(|change| change.is_certain);
+    let names: Vec<_> = changes
+        .iter()
+        .map(|change| change.name().to_owned())
+        .collect();
+    let message = format!(
+        "{} {} fenced through another {}: {} of {} {} changed",
+        quote_value(node),
+        if is_certain { "is now" } else { "may be" },
+        if gained.kind == PlugKind::Slot {
+            "disk"
+        } else {
+            "machine"
+        },
+        quoted_names(&names),
+        quote_value(gained.device?.id()),
+        if names.len() == 1 { "has" } else { "have" },
+    );
+    Some(retarget(message, gained, is_certain))
+}
+
+/// Compares the parameters of the devices of one node.
+struct Parameters<'p, 'o, 'n> {
+    old: &'p Project<'o>,
+    new: &'p Project<'n>,
+    mistakes: &'p [Span],
+    /// Whether the change removes a finding that kept the node from being fenced.
+    loses_fault: bool,
+}
+
+impl Parameters<'_, '_, '_> {
+    /// Returns the changes that can select another machine, except those that correct a reported mistake.
+    fn changes<'c>(&'c self, old: &Machine<'c>, new: &Machine<'c>) -> Vec<RouteChange<'c, 'c>> {
+        let (Some(before), Some(after)) = (old.device, new.device) else {
+            return Vec::new();
+        };
+        let mut changes = route_changes((self.old.cluster, before), (self.new.cluster, after));
+        let is_mistake = |setting: &Setting<'_>| {
+            let spans = [setting.pair.name.as_ref(), Some(setting.value)]
+                .into_iter()
+                .flatten();
+            let mut written = spans.filter_map(|part| self.old.written_span(part.span()));
+            written.any(|span| {
+                self.mistakes
+                    .iter()
+                    .any(|it| span.start() <= it.start() && it.start() <= span.end())
+            })
+        };
+        changes.retain(|change| {
+            if !change.old.is_empty() {
+                return !change.old.iter().any(is_mistake);
+            }
+            // A new parameter can be a missing one, or have the value of a misspelt one.
+            let has_value = |old: &&Setting<'_>| {
+                change
+                    .new
+                    .iter()
+                    .any(|new| new.value.as_str() == old.value.as_str())
+            };
+            !self.loses_fault
+                && !before
+                    .resource
+                    .parameters()
+                    .iter()
+                    .filter(has_value)
+                    .any(is_mistake)
+        });
+        changes
+    }
 }
 
 /// The machine that a device switches.
@@ -83,6 +220,7 @@ struct Machine<'r> {
     /// The name of the machine on that host.
     plug: &'r str,
     kind: PlugKind,
+    device: Option<&'r FenceDevice<'r>>,
 }
 
 /// What the plug of a machine names.
@@ -95,16 +233,28 @@ enum PlugKind {
 }
 
 impl Machine<'_> {
-    fn may_be(&self, other: &Self) -> bool {
-        if self.plug != other.plug {
-            return false;
-        }
-        match (self.host, other.host) {
-            (Some(host), Some(other_host)) => {
-                host.eq_ignore_ascii_case(other_host) && self.selectors == other.selectors
-            }
-            _ => self.kind == other.kind,
-        }
+    /// Returns the machines of the other side that can be this one.
+    fn counterparts<'m, 'o>(
+        &self,
+        others: &'m [Machine<'o>],
+    ) -> impl Iterator<Item = &'m Machine<'o>> {
+        // A device that names no host can replace one of another agent, but does not stand for it while that is still there.
+        let has_own_agent = others.iter().any(|other| other.agent() == self.agent());
+        others.iter().filter(move |other| {
+            self.plug == other.plug
+                && match (self.host, other.host) {
+                    (Some(host), Some(other_host)) => {
+                        host.eq_ignore_ascii_case(other_host) && self.selectors == other.selectors
+                    }
+                    _ => {
+                        self.kind == other.kind && (!has_own_agent || other.agent() == self.agent())
+                    }
+                }
+        })
+    }
+
+    fn agent(&self) -> Option<&str> {
+        self.device.map(FenceDevice::agent)
     }
 
     /// Returns the host with its selectors, as in "`10.9.0.1` at `6231`".
@@ -144,7 +294,7 @@ fn describe(node: &str, old: &Machine<'_>, new: &Machine<'_>) -> String {
     format!("`{}` is now fenced{now} (was {before})", name(node))
 }
 
-fn machines<'r>(node: &'r FencedNode, cluster: &'r Cluster<'_>) -> Vec<Machine<'r>> {
+fn machines<'r>(node: &'r FencedNode, cluster: &'r Cluster<'r>) -> Vec<Machine<'r>> {
     let devices = node.ways.iter().flat_map(|way| &way.devices);
     let mut machines = Vec::new();
     for machine in devices.filter_map(|device| machine(&node.name, device, cluster)) {
@@ -163,29 +313,26 @@ fn machines<'r>(node: &'r FencedNode, cluster: &'r Cluster<'_>) -> Vec<Machine<'
     machines
 }
 
-fn machine<'r>(node: &'r str, device: &'r Device, cluster: &'r Cluster<'_>) -> Option<Machine<'r>> {
+fn machine<'r>(node: &'r str, device: &'r Device, cluster: &'r Cluster<'r>) -> Option<Machine<'r>> {
     let definition = cluster.fence_device(&device.name);
-    let (host, kind) = match &device.endpoint {
+    let known = definition.and_then(|device| device.known);
+    let kind = match known.and_then(|agent| agent.through) {
+        Some(Through::Hypervisor | Through::Multicast) => PlugKind::Domain,
+        Some(Through::Disk) => PlugKind::Slot,
+        _ => PlugKind::Other,
+    };
+    let host = match &device.endpoint {
         // Any hypervisor can answer a multicast address.
-        Some(endpoint) if endpoint.kind == "multicast" => (None, PlugKind::Domain),
-        Some(endpoint) => {
-            let kind = match endpoint.kind {
-                "hypervisor" => PlugKind::Domain,
-                "disk" => PlugKind::Slot,
-                _ => PlugKind::Other,
-            };
-            (endpoint.host.as_deref(), kind)
-        }
-        None => {
-            let unknown = definition.filter(|device| device.known.is_none())?;
-            (usual_address(unknown, cluster), PlugKind::Other)
-        }
+        Some(_) if known.is_some_and(|agent| agent.through == Some(Through::Multicast)) => None,
+        Some(endpoint) => endpoint.host.as_deref(),
+        None => usual_address(definition.filter(|_| known.is_none())?, cluster),
     };
     Some(Machine {
         host,
         selectors: definition.map_or_else(Vec::new, |device| selectors(cluster, device)),
         plug: device.plug.as_deref().unwrap_or(node),
         kind,
+        device: definition,
     })
 }
 
@@ -194,13 +341,4 @@ fn usual_address<'r>(device: &FenceDevice<'r>, cluster: &Cluster<'r>) -> Option<
     let names = ["ip", "ipaddr"].into_iter();
     let mut settings = names.filter_map(|name| cluster.device_parameter(device, name));
     Some(settings.next()?.value.as_str())
-}
-
-fn first_missing<'m>(
-    machines: &'m [Machine<'m>],
-    others: &[Machine<'m>],
-) -> Option<&'m Machine<'m>> {
-    machines
-        .iter()
-        .find(|machine| !others.iter().any(|other| machine.may_be(other)))
 }

@@ -13,7 +13,7 @@ use foldhash::{HashMap, HashSet};
 use super::failures::failures;
 use super::fencing::{advice_for_leftover, lost_fallbacks, repaired_nodes, worse_nodes};
 use super::findings::{Unmatched, only_in};
-use super::machines::{Retarget, retargets};
+use super::machines::{Fencing, Retarget, retargets};
 use super::quorum::QuorumChange;
 use super::{Consequence, Kind, Listing};
 use crate::compare::side::Side;
@@ -129,6 +129,13 @@ pub(crate) fn find(
         only.retain(is_comparable);
         only
     });
+    let corrected = solved
+        .iter()
+        .filter(|it| it.novelty != Novelty::Changed && it.finding.severity > Severity::Info);
+    let mistakes: Vec<_> = corrected
+        .filter(|it| it.is_in_cib)
+        .map(|it| it.finding.primary.span)
+        .collect();
     let states = take_state_warnings(&mut appeared);
     let declining = nodes.worse();
     let unknown = nodes.unknown(new_fencing.report.is_some());
@@ -156,7 +163,19 @@ pub(crate) fn find(
             lost.help = advice_for_leftover(clusters[0], after);
         }
         worse.extend(lost_fallbacks(before, after));
-        retargeted = retargets([before, after], clusters, &old_fencing.verdicts);
+        retargeted = retargets(
+            &Fencing {
+                project: old.project,
+                report: before,
+                verdicts: &old_fencing.verdicts,
+            },
+            &Fencing {
+                project: new.project,
+                report: after,
+                verdicts: &new_fencing.verdicts,
+            },
+            &mistakes,
+        );
         for retarget in &mut retargeted {
             retarget.redact(&new.project.secrets);
         }

@@ -15,6 +15,7 @@ mod parameters;
 pub(crate) mod plug_conflict;
 pub(crate) mod plug_defect;
 pub(super) mod plugs;
+pub(crate) mod route_changes;
 pub(crate) mod selectors;
 pub(crate) mod shipping;
 pub(super) mod targets;

@@ -40,7 +40,10 @@ const ROWS: &[(&str, &[Kind])] = &[
             Kind::NodeMayBeFenced,
         ],
     ),
-    ("fences a node through", &[Kind::MachineChanges]),
+    (
+        "fences a node through",
+        &[Kind::MachineChanges, Kind::MachineMayChange],
+    ),
     ("has a [hidden side effect]", &[Kind::SideEffect]),
     (
         "changes a setting of `corosync.conf`",
