@@ -190,7 +190,7 @@ fn granted_ticket_rules_out_an_outage() {
     for policy in ["stop", "fence"] {
         let constraint = NEEDS_TICKET.replace("/>", &format!(r#" loss-policy="{policy}"/>"#));
         let new = with_ticket(&export(&constraint, RUNS, (ONLINE, "")));
-        let summary = review(&exports(&at(1000, &old), &at(1000, &new)), "markdown").stdout;
+        let summary = review(&later_export(&old, &new), "markdown").stdout;
         assert!(
             summary.contains("the new export rules out")
                 && !summary.contains("takes down")
@@ -198,6 +198,44 @@ fn granted_ticket_rules_out_an_outage() {
                 && !summary.contains("fences `a`"),
             "{summary}"
         );
+    }
+}
+
+#[test]
+fn ticket_alone_makes_no_export_newer() {
+    let old = export("", RUNS, (ONLINE, ""));
+    let new = with_ticket(&export(NEEDS_TICKET, RUNS, (ONLINE, "")));
+    let summary = review(&exports(&at(1000, &old), &at(1000, &new)), "markdown");
+    assert!(
+        summary.code == 1 && summary.stdout.contains("takes down `db`"),
+        "{summary:?}"
+    );
+
+    // A grant that the new export lacks shows that it is not the later one.
+    let old = with_ticket(&export("", RUNS, (OFFLINE, "")));
+    let new = export(NOT_ON_A, STOPPED, (ONLINE, RUNS));
+    for (time, code) in [(1500, 1), (2500, 0)] {
+        assert_eq!(
+            review(&exports(&at(1000, &old), &at(time, &new)), "text").code,
+            code,
+            "{time}"
+        );
+    }
+}
+
+#[test]
+fn simulated_operations_make_no_export_newer() {
+    let simulated =
+        |history: &str| history.replace(":1:0:x", ":-1:0:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx");
+    let old = at(1000, &export("", RUNS, (OFFLINE, "")));
+    let started = at(2000, &simulated(RUNS));
+    for (on_a, code) in [
+        (at(2000, &simulated(STOPPED)), 1),
+        (at(1000, STOPPED), 1),
+        (at(2000, STOPPED), 0),
+    ] {
+        let new = export(NOT_ON_A, &on_a, (ONLINE, &started));
+        assert_eq!(review(&exports(&old, &new), "text").code, code, "{on_a}");
     }
 }
 

@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cib::{Attr, Cib, LrmOperation, NodeState};
 
-/// The start of the controller's id in the operations that `crm_simulate` writes, with the time of the simulation.
-const SIMULATOR: &str = "xxxxxxxx-";
+/// The controller's id in the operations that `crm_simulate` writes, with the time of the simulation.
+const SIMULATOR: &str = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
 
 /// Returns whether the status of `new` is certainly newer than that of `old`.
 pub(super) fn is_newer(new: &Cib<'_>, old: &Cib<'_>) -> bool {
@@ -107,13 +107,27 @@ fn nodes_with_history<'c>(cib: &'c Cib<'_>) -> BTreeSet<&'c str> {
     states.filter_map(name).collect()
 }
 
+/// Returns whether `crm_simulate` has written all operations of a status.
+pub(super) fn is_simulated(cib: &Cib<'_>) -> bool {
+    nodes_with_history(cib).is_empty()
+        && node_states(cib)
+            .flat_map(recorded_operations)
+            .next()
+            .is_some()
+}
+
 /// Returns the operations that have really run.
 fn operations<'c, 'a>(state: &'c NodeState<'a>) -> impl Iterator<Item = &'c LrmOperation<'a>> {
+    recorded_operations(state).filter(|operation| {
+        let key = operation.transition_key.as_ref();
+        key.is_none_or(|key| !key.as_str().ends_with(SIMULATOR))
+    })
+}
+
+fn recorded_operations<'c, 'a>(
+    state: &'c NodeState<'a>,
+) -> impl Iterator<Item = &'c LrmOperation<'a>> {
     let lists = state.lrm.iter().flat_map(|lrm| &lrm.resources);
     let resources = lists.flat_map(|list| &list.resources);
-    let all = resources.flat_map(|resource| &resource.operations);
-    all.filter(|it| {
-        it.transition()
-            .is_none_or(|(controller, _)| !controller.starts_with(SIMULATOR))
-    })
+    resources.flat_map(|resource| &resource.operations)
 }

@@ -94,9 +94,10 @@ fn down_with_new_status(
     }
 }
 
-/// Returns whether the new file is a later export than the old one. Any status is better than none.
+/// Returns whether the new file is a later export than the old one. Any real status is better than none.
 pub(super) fn has_fresh_status(old: &Cluster<'_>, new: &Cluster<'_>) -> bool {
     !new.node_statuses().is_empty()
+        && !freshness::is_simulated(new.cib)
         && (old.node_statuses().is_empty() || freshness::is_newer(new.cib, old.cib))
 }
 
