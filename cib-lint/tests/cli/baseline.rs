@@ -1,11 +1,13 @@
 //! Baselines belong to one cluster, compare values, and survive reworded messages.
 
 mod concerns;
+mod corosync;
 mod hand_written;
 mod machines;
 mod matching;
 mod omissions;
 mod outages;
+mod parameters;
 mod revisions;
 mod state;
 mod summary;

@@ -9,7 +9,7 @@ use super::core_rows::{self, Row};
 use super::summary::{Totals, scope};
 use crate::linter::review::Review;
 use crate::report::core_status::Status;
-use crate::report::not_checked::{Cause, Omission, Topic, unjudged};
+use crate::report::not_checked::{Cause, NotChecked, Omission, Topic, unjudged};
 use crate::report::outcome::Outcome;
 use crate::text::sanitize::plain;
 
@@ -121,8 +121,10 @@ fn unread_input(review: &Review) -> Option<String> {
     let files: BTreeSet<_> = unread.clone().map(|entry| &entry.file).collect();
     let files = truncated_list(files.into_iter(), MAX_FILES);
     let is_unwritten = unread.clone().all(|entry| entry.topic == Topic::Unwritten);
+    let is_uncompared = unread.clone().all(NotChecked::is_about_prediction);
     Some(match unread.map(|entry| entry.cause).max()? {
         Cause::Input if is_unwritten => format!("{files} could not be fixed"),
+        Cause::Input if is_uncompared => format!("{files} could not be compared with the baseline"),
         Cause::Input => format!("{files} could not be read"),
         _ => format!("{files} could not be read completely"),
     })

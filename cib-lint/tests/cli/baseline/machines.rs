@@ -13,7 +13,7 @@ fn swapped() -> String {
 }
 
 /// Returns the exit statuses of `--baseline`, `diff --fail-on regression` and a plain `diff`.
-fn gates(sandbox: &Sandbox) -> [i32; 3] {
+pub(super) fn gates(sandbox: &Sandbox) -> [i32; 3] {
     [
         review(sandbox, "text"),
         diff(sandbox),

@@ -116,6 +116,119 @@ fn withholds_change_without_quorum() {
 }
 
 #[test]
+fn other_gates_warn_of_a_side_without_quorum() {
+    let limit = (
+        "</cluster_property_set>",
+        r#"<nvpair id="limit" name="batch-limit" value="9"/></cluster_property_set>"#,
+    );
+    for (state, warns) in [(&[NO_QUORUM, LOST_NODE][..], true), (&[LOST_NODE], false)] {
+        let old = edited(OLD, state);
+        let new = edited(&old, &[limit]);
+        let sandbox = Sandbox::new(&[("old", old.as_bytes()), ("new", new.as_bytes())]);
+        for command in [
+            "diff old new",
+            "diff --format=json old new",
+            "diff --format=pcs old new",
+            "--format=markdown --baseline old new",
+        ] {
+            let ran = sandbox.run(&command.split(' ').collect::<Vec<_>>());
+            let has_warning = ran
+                .stdout
+                .contains("this side of the cluster has no quorum");
+            assert_eq!((ran.code, has_warning), (0, warns), "{command}: {ran:?}");
+        }
+        assert!(
+            !sandbox
+                .run(&["diff", "old", "old"])
+                .stdout
+                .contains("quorum")
+        );
+    }
+}
+
+const BAD_ADDRESS: Edit<'_> = ("192.0.2.10", "192.0.2.800");
+
+#[test]
+fn withholds_new_error() {
+    assert_withheld(OLD, &[BAD_ADDRESS], "[agent-requirement-unmet]");
+    assert_withheld(
+        &edited(OLD, &[BAD_ADDRESS]),
+        &[("2.800", "2.900")],
+        "`192.0.2.900`",
+    );
+}
+
+#[test]
+fn writes_patch_with_older_or_accepted_error() {
+    assert_written(
+        &edited(OLD, &[BAD_ADDRESS]),
+        &[("Started", "Stopped")],
+        "",
+        0,
+    );
+    let allow = (
+        r#"<primitive id="vip""#,
+        r#"<!-- cib-lint: allow(agent-requirement-unmet) a test --><primitive id="vip""#,
+    );
+    assert_written(OLD, &[BAD_ADDRESS, allow], "", 0);
+}
+
+#[test]
+fn patch_and_baseline_agree_on_the_settings() {
+    let password = ("password_script", "password");
+    let standby = (
+        r#"uname="elm"/>"#,
+        r#"uname="elm"><instance_attributes id="elm"><nvpair id="elm-standby" name="standby" value="on"/></instance_attributes></node>"#,
+    );
+    for (edit, settings, code) in [
+        (BAD_ADDRESS, "", 1),
+        (
+            BAD_ADDRESS,
+            "[[allow]]\nrule = 'agent-requirement-unmet'\nsubject = 'vip'\nreason = 'a test'",
+            0,
+        ),
+        (
+            BAD_ADDRESS,
+            "[severity]\nagent-requirement-unmet = 'warning'",
+            0,
+        ),
+        (password, "", 0),
+        (standby, "", 0),
+        (standby, "[severity]\nnode-in-standby = 'error'", 1),
+    ] {
+        let new = edited(OLD, &[edit]);
+        let sandbox = Sandbox::new(&[
+            ("old", OLD.as_bytes()),
+            ("new", new.as_bytes()),
+            ("cib-lint.toml", settings.as_bytes()),
+        ]);
+        let patch = sandbox.run(&["diff", "--format=patch", "old", "new"]);
+        let review = sandbox.run(&["--fail-on=error", "--baseline", "old", "new"]);
+        assert_eq!(
+            [patch.code, review.code],
+            [code; 2],
+            "{settings}: {patch:?} {review:?}"
+        );
+    }
+}
+
+#[test]
+fn writes_patch_that_may_switch_another_machine() {
+    let switch = r#"<nvpair id="power-switch" name="switch" value="2"/><nvpair id="power-map""#;
+    assert_written(OLD, &[(r#"<nvpair id="power-map""#, switch)], "", 0);
+    let jump = (
+        r#"<nvpair id="power-map""#,
+        r#"<nvpair id="power-ssh" name="ssh_options" value="-J gate"/><nvpair id="power-map""#,
+    );
+    assert!(
+        plan(OLD, &[jump], "--format=text")
+            .stdout
+            .contains("may be fenced through another machine")
+    );
+    assert_written(OLD, &[jump], "", 0);
+}
+
+#[test]
 fn withholds_machine_of_another_node() {
     assert_withheld(
         OLD,

@@ -132,10 +132,72 @@ fn comparison_of_invalid_values_is_not_checked() {
     ]);
     let words = "a.crm is not valid UTF-8 at line 5";
     assert_says(&sandbox.run(&["diff", "old/a.crm", "new/a.crm"]), 2, words);
-    let gate = ["--strict", "--baseline", "old/a.crm", "new/a.crm"];
+    let gate = ["--baseline", "old/a.crm", "new/a.crm"];
     assert_says(&sandbox.run(&gate), 2, words);
     assert_says(&sandbox.run(&["checksum", "new/a.crm"]), 2, words);
     assert_says(&sandbox.run(&["checksum", "a.md"]), 2, "not valid UTF-8");
+}
+
+#[test]
+fn review_refuses_only_a_changed_cluster_with_invalid_values() {
+    let changed = |text: Vec<u8>| [&text[..], b"property batch-limit=9\n"].concat();
+    let [latin1, utf8] = [&b"\xe4"[..], "\u{e4}".as_bytes()].map(|label| crm(b"", label));
+    for (case, old, new, code) in [
+        ("changed", latin1.clone(), changed(latin1.clone()), 2),
+        ("damaged", utf8.clone(), latin1.clone(), 2),
+        (
+            "converted and changed",
+            latin1.clone(),
+            changed(utf8.clone()),
+            2,
+        ),
+        ("converted", latin1.clone(), utf8, 0),
+        ("left alone", latin1.clone(), latin1, 0),
+        (
+            "in a comment",
+            crm(COMMENT, b"a"),
+            changed(crm(COMMENT, b"a")),
+            0,
+        ),
+    ] {
+        let ran = Sandbox::new(&[("old/a.crm", &old), ("new/a.crm", &new)]).run(&[
+            "--baseline",
+            "old/a.crm",
+            "new/a.crm",
+        ]);
+        assert_eq!(ran.code, code, "{case}: {ran:?}");
+        assert_eq!(
+            ran.stderr.contains("merge that conversion on its own"),
+            code == 2,
+            "{case}: {ran:?}"
+        );
+    }
+}
+
+#[test]
+fn review_refuses_only_a_changed_playbook_with_invalid_yaml() {
+    let playbook = |name: &str, limit: u8| {
+        format!(
+            "- hosts: all\n  tasks:\n    - name: {name}\n      command: pcs property set batch-limit={limit}\n"
+        )
+    };
+    let old = playbook("limit: set", 8);
+    for (new, code) in [
+        (playbook("limit: set", 9), 2),
+        (old.clone(), 0),
+        (playbook("limit", 8), 0),
+    ] {
+        let sandbox = Sandbox::new(&[
+            ("old/site.yml", old.as_bytes()),
+            ("new/site.yml", new.as_bytes()),
+        ]);
+        let ran = sandbox.run(&["--baseline", "old", "new"]);
+        assert_eq!(ran.code, code, "{new}: {ran:?}");
+        assert!(
+            code == 0 || ran.stderr.contains("new/site.yml:3:"),
+            "{ran:?}"
+        );
+    }
 }
 
 #[test]

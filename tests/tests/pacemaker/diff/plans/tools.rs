@@ -213,6 +213,53 @@ fn unknown_argument_changes_nothing() {
     }
 }
 
+/// Stand-ins answer for corosync and for the status. That of `cibadmin` uses a file, unless the plan names another.
+#[test]
+#[ignore = "crm-pcs: needs pcs"]
+fn plan_changes_a_running_cluster_only_with_quorum() {
+    if !skip::require("plans without quorum", &[Tool::Pcs]) {
+        return;
+    }
+    let plan = plan(
+        &OLD.replace(r#" score="10""#, r#" score="20""#),
+        PlanFormat::Pcs,
+    );
+    let stand_ins = r#"cib=$CIB_file; [ -n "${ON_FILE-}" ] || unset CIB_file
+        cibadmin() { env -u CIB_shadow CIB_file="${CIB_file:-$cib}" cibadmin "$@"; }
+        pcs() { env -u CIB_shadow pcs "$@"; }
+        crm_mon() { :; }
+        crm_resource() { :; }
+        alias corosync-quorumtool='echo "Quorate:          $QUORATE"'
+    "#;
+    for (quorate, have_quorum, variable, argument, is_applied) in [
+        ("No", 1, "NONE", "", false),
+        ("No", 1, "NONE", "--force", false),
+        ("No", 0, "NONE", "--missing-nodes-are-off", true),
+        ("No", 0, "ON_FILE", "", true),
+        ("No", 0, "CIB_shadow", "", true),
+        ("Yes", 0, "NONE", "", true),
+        ("", 0, "NONE", "", false),
+        ("", 1, "NONE", "", true),
+    ] {
+        let old = OLD.replacen("<cib ", &format!(r#"<cib have-quorum="{have_quorum}" "#), 1);
+        let file = CibFile::with(old.as_bytes()).unwrap();
+        let run = script(&format!("{stand_ins}\n{plan}"), &file).arg(argument);
+        let ran = run
+            .env("QUORATE", quorate)
+            .env(variable, "1")
+            .run()
+            .unwrap();
+        let case = format!("{quorate} {have_quorum} {variable} {argument}: {ran:?}");
+        assert_eq!(file.text().unwrap() != old, is_applied, "{case}");
+        assert_eq!(ran.code, i32::from(!is_applied), "{case}");
+        assert_eq!(
+            ran.stderr.contains("--missing-nodes-are-off"),
+            !is_applied,
+            "{case}"
+        );
+    }
+}
+
 #[test]
 #[ignore = "crm-pcs: needs crm"]
 fn crm_accepts_tickets_alerts_sets_and_rules() {
