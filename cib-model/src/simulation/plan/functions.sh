@@ -15,6 +15,8 @@ for argument; do
 done
 # A new plan for the same file would undo what has changed in the meantime.
 outdated() { fail "$1; start again from the current configuration: export it, repeat your edits or --fix, review, and write a new plan"; }
+# The tools prefer a shadow to CIB_file, so the trial on a copy would change it.
+if [ -n "${CIB_shadow-}" ]; then CIB_file=$(crm_shadow --file); export CIB_file; unset CIB_shadow; fi
 is_live() { [ -z "${CIB_file-}" ]; }
 is_pending() { [ "$applied" -lt "$1" ]; }
 
@@ -69,7 +71,7 @@ prepare() {
 }
 # When the sides of a split rejoin, the CIB of one replaces that of the other as a whole.
 require_quorum() {
-  if [ -z "$needs_quorum" ] || ! is_live || [ -n "${CIB_shadow-}" ]; then return 0; fi
+  if [ -z "$needs_quorum" ] || ! is_live; then return 0; fi
   case $(corosync-quorumtool -s 2>/dev/null | grep '^Quorate:') in
     *Yes*) return 0 ;;
     *No*) ;;

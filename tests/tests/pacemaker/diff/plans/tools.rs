@@ -213,6 +213,37 @@ fn unknown_argument_changes_nothing() {
     }
 }
 
+#[test]
+#[ignore = "crm-pcs: needs crm and pcs"]
+fn plan_changes_a_shadow_and_keeps_its_status() {
+    if !skip::require("plans on a shadow", &[Tool::Crm, Tool::Pcs]) {
+        return;
+    }
+    let old = OLD
+        .replacen("<cib ", r#"<cib have-quorum="0" "#, 1)
+        .replace(
+            "<status/>",
+            r#"<status><node_state id="1" uname="n1"/></status>"#,
+        );
+    for format in [PlanFormat::Pcs, PlanFormat::Crm] {
+        let plan = plan(&OLD.replace(r#" score="10""#, r#" score="20""#), format);
+        let (file, folder) = (
+            CibFile::with(OLD.as_bytes()).unwrap(),
+            tempfile::tempdir().unwrap(),
+        );
+        let shadow = folder.path().join("shadow.next");
+        fs::write(&shadow, &old).unwrap();
+        let run = script(&plan, &file).env("CIB_shadow", "next");
+        let ran = run.env("CIB_shadow_dir", folder.path()).run().unwrap();
+        let result = fs::read_to_string(shadow).unwrap();
+        assert!(
+            ran.code == 0 && result.contains(r#"score="20""#) && result.contains("<node_state"),
+            "{ran:?}"
+        );
+        assert_eq!(file.text().unwrap(), OLD);
+    }
+}
+
 /// Stand-ins answer for corosync and for the status. That of `cibadmin` uses a file, unless the plan names another.
 #[test]
 #[ignore = "crm-pcs: needs pcs"]
@@ -225,8 +256,7 @@ fn plan_changes_a_running_cluster_only_with_quorum() {
         PlanFormat::Pcs,
     );
     let stand_ins = r#"cib=$CIB_file; [ -n "${ON_FILE-}" ] || unset CIB_file
-        cibadmin() { env -u CIB_shadow CIB_file="${CIB_file:-$cib}" cibadmin "$@"; }
-        pcs() { env -u CIB_shadow pcs "$@"; }
+        cibadmin() { env CIB_file="${CIB_file:-$cib}" cibadmin "$@"; }
         crm_mon() { :; }
         crm_resource() { :; }
         alias corosync-quorumtool='echo "Quorate:          $QUORATE"'
@@ -236,7 +266,6 @@ fn plan_changes_a_running_cluster_only_with_quorum() {
         ("No", 1, "NONE", "--force", false),
         ("No", 0, "NONE", "--missing-nodes-are-off", true),
         ("No", 0, "ON_FILE", "", true),
-        ("No", 0, "CIB_shadow", "", true),
         ("Yes", 0, "NONE", "", true),
         ("", 0, "NONE", "", false),
         ("", 1, "NONE", "", true),
