@@ -579,10 +579,15 @@ fn describe_result(report: &DiffReport) -> String {
             sentences.push(sentence.to_owned());
         }
     }
-    if report.has(ConsequenceKind::MachineChanges) || report.has(ConsequenceKind::MachineRepaired) {
-        sentences.push("Fencing switches another machine".to_owned());
-    } else if report.has(ConsequenceKind::MachineMayChange) {
-        sentences.push("Fencing may switch another machine".to_owned());
+    let retargets = [
+        ConsequenceKind::MachineChanges,
+        ConsequenceKind::MachineMayChange,
+        ConsequenceKind::MachineRepaired,
+    ];
+    if retargets.into_iter().any(|kind| report.has(kind)) {
+        let is_certain = report.retargets.iter().any(|it| it.is_certain);
+        let verb = if is_certain { "switches" } else { "may switch" };
+        sentences.push(format!("Fencing {verb} another machine"));
     }
     match worse(ReportedAs::Failure) {
         0 => {}

@@ -1,8 +1,8 @@
 //! The parameters of a fence device that decide which machine it switches. `facts/fence_routes.toml` describes the lists.
 
 use super::{
-    ROUTE_DEFAULTS, ROUTE_HARMLESS, ROUTE_HARMLESS_IN_SSH, ROUTE_HARMLESS_IN_URI, ROUTE_SELECTING,
-    ROUTE_TARGET_LISTS,
+    ROUTE_ALIASES, ROUTE_DEFAULTS, ROUTE_HARMLESS, ROUTE_HARMLESS_IN_SSH, ROUTE_HARMLESS_IN_URI,
+    ROUTE_SELECTING, ROUTE_TARGET_LISTS,
 };
 
 pub(crate) fn is_harmless(name: &str) -> bool {
@@ -24,7 +24,16 @@ pub(crate) fn is_target_list(name: &str) -> bool {
 
 /// Returns a default that the metadata of the agent lacks.
 pub(crate) fn unlisted_default(name: &str) -> Option<&'static str> {
-    ROUTE_DEFAULTS
+    look_up(ROUTE_DEFAULTS, name)
+}
+
+/// Returns another name of a parameter that the metadata of the agent does not link to it.
+pub(crate) fn unlisted_alias(name: &str) -> Option<&'static str> {
+    look_up(ROUTE_ALIASES, name)
+}
+
+fn look_up(pairs: &[&'static str], name: &str) -> Option<&'static str> {
+    pairs
         .iter()
         .find_map(|pair| pair.strip_prefix(name)?.strip_prefix('='))
 }

@@ -116,6 +116,16 @@ fn other_parameter_may_switch_another_machine() {
 }
 
 #[test]
+fn proxmox_node_counts_unless_the_agent_searches_for_it() {
+    let with = |node: &str| {
+        format!("fence_pve params ip=pve1 password_script=/etc/pw pcmk_host_map=a:101 {node}")
+    };
+    assert_reported(&with("pve_node=pve1"), &with("pve_node=pve4"), "may be");
+    assert_silent(&with("pve_node=pve1"), &with("nodename=pve1"));
+    assert_silent(&with("pve_node=pve1"), &with("pve_node_auto=1"));
+}
+
+#[test]
 fn device_of_another_agent_hides_no_change() {
     let second = format!(
         "primitive second stonith:{VIRSH} username=root op monitor interval=60\n\
@@ -176,6 +186,11 @@ fn logins_timeouts_aliases_and_defaults_are_silent() {
     assert_silent(
         &format!("{board} ipaddr=192.0.2.1 login=f passwd=one"),
         &format!("{board} ip=192.0.2.1 ipport=623 username=g password=two lanplus=1 power-wait=4"),
+    );
+    let google = "fence_gce params project=shop zone=us-east1-b pcmk_host_map=a:vm1";
+    assert_silent(
+        &format!("{google} serviceaccount=/etc/one.json"),
+        &format!("{google} serviceaccount=/etc/two.json proxyhost=gate proxyport=3128"),
     );
     assert_silent("fence_xvm params port=vm1 pcmk_host_list=a", XVM);
 }

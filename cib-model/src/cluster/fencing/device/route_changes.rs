@@ -9,6 +9,7 @@ use super::selectors::{SELECTORS, is_default_port};
 use crate::cib::Setting;
 use crate::cluster::Cluster;
 use crate::cluster::fencing::FenceDevice;
+use crate::facts::fence_parameters::hypervisor_parameters;
 use crate::facts::synonyms::parameter_synonyms;
 use crate::facts::{AgentParameter, ParameterKind, fence_routes};
 use crate::libvirt::daemon_changes::{Difference, compare_ssh_options, compare_uris};
@@ -45,7 +46,20 @@ pub fn route_changes<'o, 'n>(
     let has_endpoints = old_cluster.endpoint(old).is_some() && new_cluster.endpoint(new).is_some();
     let mut before = deciding_settings(old_cluster, old, has_endpoints);
     let mut after = deciding_settings(new_cluster, new, has_endpoints);
-    let names: BTreeSet<_> = before.keys().chain(after.keys()).cloned().collect();
+    let mut names: BTreeSet<_> = before.keys().chain(after.keys()).cloned().collect();
+    // An agent that finds the hypervisor itself ignores its name.
+    if let Some(hypervisor) = hypervisor_parameters(new.agent())
+        && new_cluster
+            .first_parameter(new, hypervisor.searches)
+            .is_some()
+    {
+        names.retain(|name| {
+            !hypervisor
+                .names
+                .iter()
+                .any(|ignored| usual_name(new, ignored) == *name)
+        });
+    }
 
     let mut changes = Vec::new();
     for name in names {
@@ -164,9 +178,10 @@ fn usual_name(device: &FenceDevice<'_>, written: &str) -> String {
     let agent = device.resource.known_agent();
     let present = agent.and_then(|agent| agent.names_for(written).pop());
     let name = present.unwrap_or(written).replace('-', "_");
-    parameter_synonyms(&name)
-        .first()
-        .map_or(name, |usual| (*usual).to_owned())
+    let usual = parameter_synonyms(&name).first().copied();
+    usual
+        .or_else(|| fence_routes::unlisted_alias(&name))
+        .map_or(name, str::to_owned)
 }
 
 fn metadata<'d>(device: &'d FenceDevice<'_>, name: &str) -> Option<&'d AgentParameter> {
