@@ -9,8 +9,6 @@ use crate::report::not_checked::{Cause, NotChecked, Omission, Topic};
 
 const ACCEPT: &str = "if this line does not change the cluster, write `# cib-lint: allow(command-not-checked) REASON` above it";
 const CONVERT: &str = "merge that conversion on its own, before any other change to the cluster";
-const CONVERTED: &str =
-    "the effect of converting the files to UTF-8, which changes only characters that are not ASCII";
 const LIFT_BUDGET: &str = "add `--drill` to predict it anyway";
 
 /// Returns the gaps in the prediction for a cluster.
@@ -38,7 +36,7 @@ pub(crate) fn entries(prediction: &DiffReport, review: &Review, id: ClusterId) -
                 entry.help = Some(CONVERT.to_owned());
             }
             Some(Obstacle::InvalidYaml) => entry.cause = Cause::Input,
-            Some(Obstacle::Conversion) => CONVERTED.clone_into(&mut entry.message),
+            Some(Obstacle::Repair) => {}
             Some(Obstacle::Other) => entry.help = help_for_missing_parts(review, id),
             None => {
                 entry.topic = Topic::Unpredicted;

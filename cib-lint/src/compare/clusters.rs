@@ -15,13 +15,15 @@ use super::{CompareError, Consequence, DiffReport};
 use crate::linter::Linter;
 use crate::linter::project::{Project, cibs, ensure_comparable, invalid_yaml, unreadable_parts};
 
+const CONVERSION: &str = "it converts characters to UTF-8 that cannot be read in the baseline";
+
 /// Returns the name of the CIB, or else that of the first file.
 fn main_name(sources: &[SourceFile]) -> &str {
     let main = cibs(sources).chain(sources).next();
     main.map_or("", SourceFile::name)
 }
 
-/// Returns whether the new files are valid, and differ from the old ones only in characters that are not ASCII.
+/// Returns whether the new files differ from the old ones only in characters that are not ASCII.
 fn is_conversion(old: &[SourceFile], new: &[SourceFile]) -> bool {
     let [before, after] = [old, new].map(|files| {
         let texts = files.iter().map(|file| {
@@ -30,7 +32,7 @@ fn is_conversion(old: &[SourceFile], new: &[SourceFile]) -> bool {
         });
         texts.collect::<BTreeSet<_>>()
     });
-    ensure_comparable(new).is_ok() && before == after
+    before == after
 }
 
 impl DiffReport {
@@ -113,16 +115,27 @@ impl DiffReport {
         }
 
         Self::of_versions(old, new, NewSide::Reviewed, linter).unwrap_or_else(|error| {
-            let reason = error.to_string();
-            let mut report = Self::unpredicted(old, new, reason.lines().next().unwrap_or_default());
-            if let CompareError::InvalidBytes(_) = error {
-                report.obstacle = Some(if is_conversion(old, new) {
-                    Obstacle::Conversion
-                } else {
-                    Obstacle::InvalidBytes
-                });
+            let text = error.to_string();
+            let reason = text.lines().next().unwrap_or_default();
+            // In git, both versions of a file have the same name.
+            let (obstacle, reason) = match error {
+                CompareError::InvalidBytes(_) => match ensure_comparable(new) {
+                    Err(error) => (
+                        Obstacle::InvalidBytes,
+                        CompareError::from(error).to_string(),
+                    ),
+                    Ok(()) if is_conversion(old, new) => (Obstacle::Repair, CONVERSION.to_owned()),
+                    Ok(()) => (Obstacle::InvalidBytes, format!("in the baseline, {reason}")),
+                },
+                _ if invalid_yaml(old).is_some() => {
+                    (Obstacle::Repair, "the baseline has invalid YAML".to_owned())
+                }
+                _ => return Self::unpredicted(old, new, reason),
+            };
+            Self {
+                obstacle: Some(obstacle),
+                ..Self::unpredicted(old, new, &reason)
             }
-            report
         })
     }
 

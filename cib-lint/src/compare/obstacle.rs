@@ -18,10 +18,10 @@ pub(crate) enum Obstacle {
     HiddenAttributes,
     /// A file has invalid bytes outside its comments.
     InvalidBytes,
-    /// The change only removes such bytes.
-    Conversion,
     /// A new file is not valid YAML.
     InvalidYaml,
+    /// The change only removes invalid bytes, or it repairs the YAML.
+    Repair,
     /// Only the reason of the report describes it.
     Other,
 }

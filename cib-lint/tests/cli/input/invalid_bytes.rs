@@ -167,6 +167,11 @@ fn review_refuses_only_a_changed_cluster_with_invalid_values() {
         ]);
         assert_eq!(ran.code, code, "{case}: {ran:?}");
         assert_eq!(
+            ran.stderr.contains("in the baseline, "),
+            case == "converted and changed",
+            "{ran:?}"
+        );
+        assert_eq!(
             ran.stderr.contains("merge that conversion on its own"),
             code == 2,
             "{case}: {ran:?}"
