@@ -11,6 +11,7 @@ use super::{read_table, variant_name, version_code};
 #[serde(deny_unknown_fields)]
 struct Corosync {
     needs_restart: Vec<String>,
+    read_at_start: Vec<String>,
     same_on_all_nodes: Vec<String>,
     section: Vec<Section>,
 }
@@ -50,6 +51,11 @@ pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
         code,
         "static COROSYNC_NEEDS_RESTART: &[&str] = &{:?};",
         table.needs_restart
+    )?;
+    writeln!(
+        code,
+        "static COROSYNC_READ_AT_START: &[&str] = &{:?};",
+        table.read_at_start
     )?;
     writeln!(
         code,

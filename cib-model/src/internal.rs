@@ -98,7 +98,9 @@ pub use crate::facts::agent::corrections::tolerates_frequent_monitors;
 pub use crate::facts::agent::suggestion::similar_fence_agents;
 #[cfg(feature = "readers")]
 pub use crate::facts::command_forms::ToolReleases;
-pub use crate::facts::corosync::{corosync_needs_restart, corosync_needs_same_value};
+pub use crate::facts::corosync::{
+    corosync_needs_restart, corosync_needs_same_value, corosync_reads_at_start,
+};
 pub use crate::facts::fence_parameters::{
     later_release_of_fence_parameter, node_parameter, plug_names,
 };

@@ -360,7 +360,7 @@ fn no_actions(report: &DiffReport) -> String {
             "no action, apart from recovering what the script stops".to_owned()
         }
         None if report.has(ConsequenceKind::ClusterRestart) => {
-            "all services stop with the cluster, and start again".to_owned()
+            "the services stop on each node whose cluster software restarts".to_owned()
         }
         None => "no resource starts, stops or moves".to_owned(),
     }
@@ -520,7 +520,7 @@ fn describe_result(report: &DiffReport) -> String {
 
     let mut parts = count_actions(&report.actions, &report.fencing);
     if report.has(ConsequenceKind::ClusterRestart) {
-        parts.insert(0, "restart of the whole cluster".to_owned());
+        parts.insert(0, "restart of the cluster software".to_owned());
     }
     if !report.traps.is_empty() {
         parts.push(count(report.traps.len(), "hidden side effect"));

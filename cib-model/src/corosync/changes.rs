@@ -8,7 +8,7 @@ use crate::facts::corosync_section;
 /// The port of link 0. Each further link has the next one.
 const FIRST_PORT: u64 = 5405;
 
-/// Returns names such as `totem.transport` and `nodelist.node.ring0_addr`, for the sections `totem`, `quorum` and `nodelist`.
+/// Returns names such as `totem.transport` and `nodelist.node.ring0_addr`, for the sections `totem`, `quorum`, `system` and `nodelist`.
 ///
 /// A default that is spelled out is no change, and neither is a masked value. A node or a link that only one version has is
 /// left out, because a reload adds and removes those.
@@ -17,7 +17,7 @@ pub fn changed_corosync_settings(
     new: &CorosyncConf<'_>,
 ) -> BTreeSet<String> {
     let mut changed = BTreeSet::new();
-    for path in ["totem", "quorum"] {
+    for path in ["totem", "quorum", "system"] {
         for key in corosync_section(path).map_or_default(|section| section.keys) {
             let name = format!("{path}.{}", key.name);
             let is_hidden =
@@ -66,12 +66,14 @@ pub fn changed_corosync_settings(
         }
     }
 
+    let has_addresses = old_members.iter().any(|node| !node.links().is_empty());
     for link in links {
         for key in corosync_section("totem.interface").map_or_default(|section| section.keys) {
             let [before, after] = [old, new].map(|conf| {
                 link_value(conf, link.into(), key.name).or_else(|| key.default.map(str::to_owned))
             });
-            if before != after {
+            // The addresses of a `nodelist` take its place.
+            if before != after && !(key.name == "bindnetaddr" && has_addresses) {
                 changed.insert(format!("totem.interface.{}", key.name));
             }
         }
@@ -99,6 +101,7 @@ fn effective_value<'v>(
         }),
         "totem.ip_version" if new.transport() == Transport::Udp => written.or(Some("ipv4")),
         "totem.ip_version" => written.or(Some("ipv6-4")),
+        "totem.netmtu" if new.transport() != Transport::Knet => written.or(Some("1500")),
         // Unless it is written, it follows `two_node`, also in a reload.
         "quorum.wait_for_all" => written.or(new.is_on("quorum.two_node").then_some("1")),
         _ => written,

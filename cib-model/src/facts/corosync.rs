@@ -1,6 +1,8 @@
 //! The valid sections and keys of `corosync.conf`.
 
-use super::{COROSYNC_NEEDS_RESTART, COROSYNC_SAME_ON_ALL_NODES, COROSYNC_SECTIONS};
+use super::{
+    COROSYNC_NEEDS_RESTART, COROSYNC_READ_AT_START, COROSYNC_SAME_ON_ALL_NODES, COROSYNC_SECTIONS,
+};
 use crate::value::Version;
 
 /// A section of corosync.conf.
@@ -125,6 +127,11 @@ pub fn corosync_sections() -> &'static [CorosyncSection] {
 /// Returns whether corosync reads a quorum setting such as `quorum.wait_for_all` only when it starts.
 pub fn corosync_needs_restart(setting: &str) -> bool {
     COROSYNC_NEEDS_RESTART.contains(&setting)
+}
+
+/// Returns whether a setting such as `system.sched_rr` needs a restart, which one node after another can have.
+pub fn corosync_reads_at_start(setting: &str) -> bool {
+    COROSYNC_READ_AT_START.contains(&setting)
 }
 
 /// Returns whether nodes lose contact if they differ in a setting such as `totem.transport`.

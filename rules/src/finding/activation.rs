@@ -4,7 +4,7 @@ use cib_model::Cluster;
 use cib_model::input::{Companions, HostFiles};
 use cib_model::internal::{
     GENERATED_COROSYNC, Unloaded, corosync_needs_restart, corosync_needs_same_value,
-    reload_endangers_sbd,
+    corosync_reads_at_start, reload_endangers_sbd,
 };
 
 use super::Finding;
@@ -14,6 +14,8 @@ const RELOAD_WITHOUT_SBD: &str =
     "run `corosync-cfgtool -R` (not if sbd runs without a disk: then restart the cluster instead)";
 const RESTART: &str = "restart the whole cluster, which stops all services (restarting only corosync can get a node fenced)";
 const RESTART_FOR_SBD: &str = "restart the whole cluster, which stops all services (after a reload, sbd without a disk can reset every node)";
+const RESTART_EACH_NODE: &str =
+    "restart the cluster software on one node after another, which moves or stops its services";
 const ON_ALL_NODES: &str = "make this change on all nodes while the whole cluster is stopped, because nodes that differ cannot communicate";
 const ON_ONE_OR_ALL_NODES: &str = "to make one node match the running nodes, restart the cluster software only there; \
     otherwise make the change on all nodes while the whole cluster is stopped";
@@ -48,6 +50,7 @@ fn loading_steps(cluster: &Cluster<'_>, settings: &[&str]) -> String {
     let step = match reload_endangers_sbd(cluster, settings) {
         Some(true) => RESTART_FOR_SBD,
         _ if settings.iter().copied().any(corosync_needs_restart) => RESTART,
+        _ if settings.iter().copied().any(corosync_reads_at_start) => RESTART_EACH_NODE,
         Some(false) => RELOAD,
         None => RELOAD_WITHOUT_SBD,
     };

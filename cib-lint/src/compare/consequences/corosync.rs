@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use cib_model::internal::{
     changed_corosync_settings, corosync_needs_restart, corosync_needs_same_value,
-    reload_endangers_sbd,
+    corosync_reads_at_start, reload_endangers_sbd,
 };
 use cib_rules::internal::activation_steps;
 
@@ -14,8 +14,9 @@ use crate::report::objects::quoted_names;
 
 pub(super) fn find(old: &Project<'_>, new: &Project<'_>) -> Option<Consequence> {
     let needs_restart = |name: &String| {
-        corosync_needs_same_value(name)
+        corosync_needs_same_value(as_address(name))
             || corosync_needs_restart(name)
+            || corosync_reads_at_start(name)
             || (name.starts_with("quorum.")
                 && reload_endangers_sbd(old.cluster, &[name]) == Some(true))
     };
@@ -38,16 +39,23 @@ pub(super) fn find(old: &Project<'_>, new: &Project<'_>) -> Option<Consequence> 
     }
 
     let settings = Vec::from_iter(settings);
-    let names: Vec<_> = settings.iter().map(String::as_str).collect();
+    let names: Vec<_> = settings.iter().map(|name| as_address(name)).collect();
     let need = if names.iter().copied().any(corosync_needs_same_value) {
-        "stop"
+        "a stop of the whole cluster"
+    } else if names.iter().copied().all(corosync_reads_at_start) {
+        "a restart of the cluster software on each node"
     } else {
-        "restart"
+        "a restart of the whole cluster"
     };
-    let message = format!(
-        "changing {} needs a {need} of the whole cluster",
-        quoted_names(&settings)
-    );
+    let message = format!("changing {} needs {need}", quoted_names(&settings));
     let steps = activation_steps(old.cluster, &names, has_unchanged_copy);
     Some(Consequence::new(Kind::ClusterRestart, message).with_help(Some(steps)))
+}
+
+/// Without a `nodelist`, `bindnetaddr` selects the address of each node, and needs the same steps.
+fn as_address(setting: &str) -> &str {
+    match setting {
+        "totem.interface.bindnetaddr" => "nodelist.node.ring0_addr",
+        other => other,
+    }
 }

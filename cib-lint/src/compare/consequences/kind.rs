@@ -29,7 +29,7 @@ pub enum ConsequenceKind {
     ServiceMoves,
     /// A change does more than it seems to.
     SideEffect,
-    /// A changed setting of `corosync.conf` needs a stop or a restart of the whole cluster.
+    /// A changed setting of `corosync.conf` needs a stop or a restart of the cluster software.
     ClusterRestart,
 
     /// A node that is online is fenced, at once or when the maintenance ends.

@@ -22,10 +22,17 @@ fn with(section: &str, settings: &str) -> String {
 
 #[test]
 fn setting_that_needs_a_stop_or_restart_is_a_warning_and_a_disruption() {
-    let stop = ("stop", "on all nodes while the whole cluster is stopped");
+    let stop = (
+        "stop of the whole cluster",
+        "on all nodes while the whole cluster is stopped",
+    );
     let restart = (
-        "restart",
+        "restart of the whole cluster",
         "restart the whole cluster, which stops all services",
+    );
+    let in_turn = (
+        "restart of the cluster software on each node",
+        "on one node after another",
     );
     for (new, setting, (need, steps)) in [
         (
@@ -53,13 +60,16 @@ fn setting_that_needs_a_stop_or_restart_is_a_warning_and_a_disruption() {
             "quorum.wait_for_all",
             restart,
         ),
+        (
+            format!("{COROSYNC}system {{\n sched_rr: no\n}}\n"),
+            "system.sched_rr",
+            in_turn,
+        ),
     ] {
         let sandbox = edit(CLUSTER, COROSYNC, &new);
         assert_eq!(
             headline(&sandbox),
-            format!(
-                "passed with a warning: changing `{setting}` needs a {need} of the whole cluster in `demo`"
-            )
+            format!("passed with a warning: changing `{setting}` needs a {need} in `demo`")
         );
         assert!(
             review(&sandbox, "markdown").stdout.contains(steps),
@@ -100,12 +110,13 @@ fn comments_order_defaults_and_what_a_reload_applies_are_silent() {
         with("quorum", "wait_for_all: 0\n last_man_standing: 0"),
         with("quorum", "two_node: 1"),
         COROSYNC.replace("}\nquorum", node),
+        format!("{COROSYNC}system {{\n sched_rr: yes\n}}\n"),
         second_link,
     ] {
         for (old, new) in [(COROSYNC, &*other), (&other, COROSYNC)] {
             let ran = edit(CLUSTER, old, new).run(&["diff", "--fail-on=disruption", "old", "new"]);
             assert!(
-                ran.code == 0 && !ran.stdout.contains("whole cluster"),
+                ran.code == 0 && !ran.stdout.contains("Warning"),
                 "{new}: {ran:?}"
             );
         }
@@ -133,6 +144,27 @@ fn quorum_device_needs_a_restart_only_with_diskless_sbd() {
         assert_eq!(
             (ran.code, ran.stdout.contains("can reset every node")),
             (code, code == 1),
+            "{ran:?}"
+        );
+    }
+}
+
+#[test]
+fn network_of_an_interface_counts_only_without_a_nodelist() {
+    let listed = with(
+        "totem",
+        "interface {\n ringnumber: 0\n bindnetaddr: 198.51.100.0\n }",
+    );
+    let unlisted = format!(
+        "{}quorum {{\n provider: corosync_votequorum\n expected_votes: 3\n}}\n",
+        &listed[..listed.find("nodelist").unwrap()]
+    );
+    for (old, needs_stop) in [(listed, false), (unlisted, true)] {
+        let new = old.replace("198.51.100.0", "203.0.113.0");
+        let ran = edit(CLUSTER, &old, &new).run(&["diff", "--format=markdown", "old", "new"]);
+        assert_eq!(
+            ran.stdout.contains("needs a stop of the whole cluster"),
+            needs_stop,
             "{ran:?}"
         );
     }
