@@ -66,6 +66,7 @@ use crate::report::not_checked::NotChecked;
 /// [`json()`] writes the published format, `diff-v1.schema.json`. Serializing gives only the fields of this type.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
+#[expect(clippy::struct_excessive_bools, reason = "the facts are independent")]
 pub struct DiffReport {
     /// The name of the old configuration.
     pub old: String,

@@ -90,14 +90,20 @@ impl DiffReport {
 
     /// Like [`of_versions`](Self::of_versions), for the review of a change, whose budget a large cluster exceeds.
     pub(crate) fn within_budget(old: &[SourceFile], new: &[SourceFile], linter: &Linter) -> Self {
+        let report = Self::compare_within_budget(old, new, linter);
         // Ansible has never applied an old file with invalid YAML, so its repair may pass.
-        if let Some(error) = invalid_yaml(new) {
+        if !report.is_compared()
+            && let Some(error) = invalid_yaml(new)
+        {
             return Self {
                 obstacle: Some(Obstacle::InvalidYaml),
                 ..Self::unpredicted(old, new, &error.to_string())
             };
         }
+        report
+    }
 
+    fn compare_within_budget(old: &[SourceFile], new: &[SourceFile], linter: &Linter) -> Self {
         let fits = |project: &Project<'_>| {
             let cluster = project.cluster;
             Budget::admits_change(

@@ -13,6 +13,7 @@ mod harms;
 mod interruptions;
 mod kind;
 pub(super) mod machines;
+mod parameters;
 mod partition;
 mod predictions;
 pub(super) mod quorum;

@@ -50,6 +50,8 @@ pub struct ServiceAction {
     pub from: Option<String>,
     /// The node on which the resource runs afterwards.
     pub to: Option<String>,
+    #[serde(skip)]
+    kind: ActionKind,
 }
 
 impl Effect {
@@ -157,6 +159,7 @@ impl Effect {
             resource: planned.resource.clone(),
             from: planned.from.clone(),
             to: planned.to.clone(),
+            kind: planned.kind,
         });
         Self {
             is_disruptive: !clauses.is_empty(),
@@ -201,7 +204,7 @@ impl Effect {
     /// Returns the part of this effect that takes services down, if there is one.
     pub(crate) fn of_stopped_services(&self) -> Option<Self> {
         let mut actions = self.actions.clone();
-        actions.retain(|it| it.action == ActionKind::Stop.name());
+        actions.retain(|it| it.kind == ActionKind::Stop);
         let stopped: Vec<_> = actions.iter().map(|it| it.resource.clone()).collect();
         let summary = self
             .unintended_outage

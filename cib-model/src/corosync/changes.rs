@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::{CorosyncConf, Member, Transport};
+use super::{CorosyncConf, Entry, Member, Transport};
 use crate::facts::corosync_section;
 
 /// The port of link 0. Each further link has the next one.
@@ -21,7 +21,7 @@ pub fn changed_corosync_settings(
         for key in corosync_section(path).map_or_default(|section| section.keys) {
             let name = format!("{path}.{}", key.name);
             let is_hidden =
-                |conf: &CorosyncConf<'_>| conf.value(&name).is_some_and(|it| it.is_hidden());
+                |conf: &CorosyncConf<'_>| conf.value(&name).is_some_and(Entry::is_hidden);
             let [before, after] =
                 [old, new].map(|conf| effective_value(conf, &name, new).or(key.default));
             if before != after && !is_hidden(old) && !is_hidden(new) {

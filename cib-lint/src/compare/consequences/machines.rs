@@ -1,14 +1,14 @@
 //! Finds the nodes whose fencing switches another machine after a change.
 
-use cib_model::cib::Setting;
 use cib_model::cluster::FenceDevice;
 use cib_model::facts::Through;
-use cib_model::internal::{RouteChange, route_changes, selectors};
+use cib_model::internal::selectors;
 use cib_model::secrets::Secrets;
 use cib_model::text::quote_value;
 use cib_model::{Cluster, Span};
 use foldhash::HashMap;
 
+use super::parameters::Parameters;
 use super::{Consequence, Kind};
 use crate::fencing::{Device, FencedNode, FencingReport};
 use crate::linter::core_checks::verdict::{Fenceability, NodeVerdict};
@@ -129,7 +129,10 @@ fn compare(
         return Some(retarget(describe(node, lost, gained), gained, true));
     }
 
-    let differ = |old: &Machine<'_>, new: &Machine<'_>| !parameters.changes(old, new).is_empty();
+    let differ = |old: &Machine<'_>, new: &Machine<'_>| {
+        let devices = old.device.zip(new.device);
+        devices.is_some_and(|(old, new)| !parameters.changes(old, new).is_empty())
+    };
     let mut lost = before
         .iter()
         .filter(|old| old.counterparts(after).all(|new| differ(old, new)));
@@ -138,7 +141,7 @@ fn compare(
         Some((old, old.counterparts(after).find(is_gained)?))
     })?;
 
-    let changes = parameters.changes(lost, gained);
+    let changes = parameters.changes(lost.device?, gained.device?);
     let is_certain = changes.iter().any(|change| change.is_certain);
     let names: Vec<_> = changes
         .iter()
@@ -158,56 +161,6 @@ fn compare(
         if names.len() == 1 { "has" } else { "have" },
     );
     Some(retarget(message, gained, is_certain))
-}
-
-/// Compares the parameters of the devices of one node.
-struct Parameters<'p, 'o, 'n> {
-    old: &'p Project<'o>,
-    new: &'p Project<'n>,
-    mistakes: &'p [Span],
-    /// Whether the change removes a finding that kept the node from being fenced.
-    loses_fault: bool,
-}
-
-impl Parameters<'_, '_, '_> {
-    /// Returns the changes that can select another machine, except those that correct a reported mistake.
-    fn changes<'c>(&'c self, old: &Machine<'c>, new: &Machine<'c>) -> Vec<RouteChange<'c, 'c>> {
-        let (Some(before), Some(after)) = (old.device, new.device) else {
-            return Vec::new();
-        };
-        let mut changes = route_changes((self.old.cluster, before), (self.new.cluster, after));
-        let is_mistake = |setting: &Setting<'_>| {
-            let spans = [setting.pair.name.as_ref(), Some(setting.value)]
-                .into_iter()
-                .flatten();
-            let mut written = spans.filter_map(|part| self.old.written_span(part.span()));
-            written.any(|span| {
-                self.mistakes
-                    .iter()
-                    .any(|it| span.start() <= it.start() && it.start() <= span.end())
-            })
-        };
-        changes.retain(|change| {
-            if !change.old.is_empty() {
-                return !change.old.iter().any(is_mistake);
-            }
-            // A new parameter can be a missing one, or have the value of a misspelt one.
-            let has_value = |old: &&Setting<'_>| {
-                change
-                    .new
-                    .iter()
-                    .any(|new| new.value.as_str() == old.value.as_str())
-            };
-            !self.loses_fault
-                && !before
-                    .resource
-                    .parameters()
-                    .iter()
-                    .filter(has_value)
-                    .any(is_mistake)
-        });
-        changes
-    }
 }
 
 /// The machine that a device switches.

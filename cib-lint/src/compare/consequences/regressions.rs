@@ -2,10 +2,10 @@
 
 use std::iter::successors;
 
-use cib_model::Cluster;
 use cib_model::cluster::ClusterResource;
 use cib_model::diff::{ChangeKind, Diff};
 use cib_model::internal::{are_interpreted_alike, changed_cluster, with_votes};
+use cib_model::{Cluster, Span};
 use cib_rules::internal::{ids, traits};
 use cib_rules::{Area, Category, Severity};
 use foldhash::{HashMap, HashSet};
@@ -129,13 +129,7 @@ pub(crate) fn find(
         only.retain(is_comparable);
         only
     });
-    let corrected = solved
-        .iter()
-        .filter(|it| it.novelty != Novelty::Changed && it.finding.severity > Severity::Info);
-    let mistakes: Vec<_> = corrected
-        .filter(|it| it.is_in_cib)
-        .map(|it| it.finding.primary.span)
-        .collect();
+    let mistakes = corrected_places(&solved);
     let states = take_state_warnings(&mut appeared);
     let declining = nodes.worse();
     let unknown = nodes.unknown(new_fencing.report.is_some());
@@ -207,6 +201,14 @@ fn lint_both(old: &Side<'_, '_>, new: &Side<'_, '_>, diff: &Diff, linter: &Linte
         return Default::default();
     }
     [old.findings(new, linter), new.findings(old, linter)]
+}
+
+/// Returns the places in the old CIB that have an error or a warning which is gone, and has not only changed.
+fn corrected_places(solved: &[Unmatched<'_>]) -> Vec<Span> {
+    let corrected = solved.iter().filter(|it| {
+        it.is_in_cib && it.novelty != Novelty::Changed && it.finding.severity > Severity::Info
+    });
+    corrected.map(|it| it.finding.primary.span).collect()
 }
 
 /// Removes the findings about a state, such as a standby: the prediction judges what that does. Returns those for which

@@ -43,6 +43,10 @@ pub fn route_changes<'o, 'n>(
     (old_cluster, old): (&Cluster<'o>, &FenceDevice<'o>),
     (new_cluster, new): (&Cluster<'n>, &FenceDevice<'n>),
 ) -> Vec<RouteChange<'o, 'n>> {
+    if written(old).eq(written(new)) {
+        return Vec::new();
+    }
+
     let has_endpoints = old_cluster.endpoint(old).is_some() && new_cluster.endpoint(new).is_some();
     let mut before = deciding_settings(old_cluster, old, has_endpoints);
     let mut after = deciding_settings(new_cluster, new, has_endpoints);
@@ -98,6 +102,11 @@ pub fn route_changes<'o, 'n>(
         }));
     }
     changes
+}
+
+fn written<'d>(device: &'d FenceDevice<'_>) -> impl Iterator<Item = (&'d str, &'d str)> {
+    let settings = device.resource.parameters().iter();
+    settings.map(|setting| (setting.name, setting.value.as_str()))
 }
 
 /// Compares two different values of a parameter. `None` stands for a default that is not known.
@@ -174,10 +183,10 @@ fn deciding_settings<'c>(
 }
 
 /// Returns the same name for all spellings and aliases of a parameter.
-fn usual_name(device: &FenceDevice<'_>, written: &str) -> String {
+fn usual_name(device: &FenceDevice<'_>, spelling: &str) -> String {
     let agent = device.resource.known_agent();
-    let present = agent.and_then(|agent| agent.names_for(written).pop());
-    let name = present.unwrap_or(written).replace('-', "_");
+    let present = agent.and_then(|agent| agent.names_for(spelling).pop());
+    let name = present.unwrap_or(spelling).replace('-', "_");
     let usual = parameter_synonyms(&name).first().copied();
     usual
         .or_else(|| fence_routes::unlisted_alias(&name))
