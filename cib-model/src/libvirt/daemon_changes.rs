@@ -18,7 +18,9 @@ pub(crate) enum Difference {
 
 /// Returns `None` if both URIs reach the same domains, as with another transport or key.
 pub(crate) fn compare_uris(old: &str, new: &str) -> Option<Difference> {
-    let (Ok(old), Ok(new)) = (parse_hypervisor_uri(old), parse_hypervisor_uri(new)) else {
+    // An invalid URI reaches no domains.
+    let new = parse_hypervisor_uri(new).ok()?;
+    let Ok(old) = parse_hypervisor_uri(old) else {
         return Some(Difference::Possible);
     };
     let uris = [&old, &new];

@@ -1,15 +1,15 @@
 //! Finds the findings that only one side of a comparison has.
 
 use cib_rules::Severity;
-use foldhash::HashMap;
+use foldhash::{HashMap, HashSet};
 
 use super::{Consequence, Kind};
 use crate::linter::known::{Form, KnownFindings, Novelty};
 use crate::linter::review::Review;
-use crate::report::ReportedFinding;
 use crate::report::mistake::Renames;
 use crate::report::objects::{FencingGaps, with_open_objects};
 use crate::report::state::State;
+use crate::report::{FileReport, ReportedFinding};
 
 /// A finding without a counterpart.
 pub(crate) struct Unmatched<'r> {
@@ -108,7 +108,24 @@ pub(crate) fn raise_severities(consequences: &mut [Consequence], lint: impl FnOn
         return;
     }
 
-    let review = lint();
+    let mut review = lint();
+    // As with a baseline, a finding that both sides have does not raise its cause.
+    let listed: HashSet<_> = consequences
+        .iter()
+        .filter_map(|it| it.rule.zip(it.subject.as_deref()))
+        .collect();
+    for finding in review
+        .report
+        .files
+        .iter_mut()
+        .flat_map(FileReport::findings_mut)
+    {
+        if !listed.contains(&(finding.rule.id, &*finding.subject.id)) {
+            finding.state = State::Known;
+        }
+    }
+    review.report.update_effective_severities();
+
     let mut raised = HashMap::default();
     for (finding, severity) in review.effective_severities() {
         if severity > finding.severity {

@@ -235,6 +235,17 @@ fn only_the_reported_parameter_may_be_corrected() {
 }
 
 #[test]
+fn invalid_uri_is_an_error_and_no_other_machine() {
+    let [old, new] = ["qemu+ssh://root@kvm1/system", "qemu+://root@kvm1/system"]
+        .map(|uri| fenced_by(&with_uri(uri)));
+    let text = headline(&change(&old, &new));
+    assert!(
+        text.starts_with("failed") && !text.contains("another machine"),
+        "{text}"
+    );
+}
+
+#[test]
 fn machine_of_another_node_fails_whatever_else_changes() {
     let board =
         "fence_redfish params ip=192.0.2.2 username=f password_script=/etc/pw pcmk_host_list=b";

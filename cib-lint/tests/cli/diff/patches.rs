@@ -174,6 +174,18 @@ fn writes_patch_with_older_or_accepted_error() {
 }
 
 #[test]
+fn warning_counts_as_an_error_only_if_its_consequence_is_new() {
+    let other_name = ("elm:2", "elm.example.com:2");
+    assert_withheld(OLD, &[other_name], "[fence-target-unknown]");
+    assert_written(
+        &edited(OLD, &[(";elm:2", "")]),
+        &[("ash:1", "ash:1;elm.example.com:2")],
+        "",
+        0,
+    );
+}
+
+#[test]
 fn patch_and_baseline_agree_on_the_settings() {
     let password = ("password_script", "password");
     let standby = (
