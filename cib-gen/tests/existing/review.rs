@@ -171,6 +171,22 @@ fn warns_about_stated_domain_and_survivor() {
 }
 
 #[test]
+fn warns_about_another_key_of_a_multicast_device() {
+    let with_key = |key: &str| {
+        parsed_spec(&format!(
+            "agent = 'fence_xvm'\n[[hypervisor]]\nuri = 'qemu+ssh://root@h/system'\nguests = ['a', 'b']\nparameters = {{ key_file = '{key}' }}"
+        ))
+    };
+    let first = reviewed(&with_key("/etc/cluster/one.key"), &running(ON, "", "")).unwrap();
+    let result = reviewed(&with_key("/etc/cluster/two.key"), &first.generated.document).unwrap();
+    let notes = note_text(&result.generated);
+    assert!(
+        notes.contains("`a` may be fenced through another machine: `key_file`"),
+        "{notes}"
+    );
+}
+
+#[test]
 fn unpredicted_outcome_is_unknown_and_gets_warning() {
     let base = running(&off(), &unordered_group(), &history("start", 0));
     let result = reviewed(&spec(&["a", "b"]), &base).unwrap();
