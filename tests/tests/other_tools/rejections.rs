@@ -117,10 +117,7 @@ fn rejects_what_the_tools_reject() {
         by_lint += usize::from(!found.is_empty());
         let diff = DiffReport::new(&base, &[SourceFile::new("a.sh", command.as_str())], &linter);
         if found.is_empty()
-            && diff.is_ok_and(|it| {
-                it.worse()
-                    .all(|it| it.severity != Some(cib_rules::Severity::Error))
-            })
+            && diff.is_ok_and(|it| it.worse().all(|it| it.severity != Some(Severity::Error)))
         {
             missed.push(format!(
                 "{command}: {}",
