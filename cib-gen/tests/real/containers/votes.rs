@@ -344,6 +344,44 @@ fn break_domain(cluster: &Containers, node: &str) {
     cluster.virsh("destroy", node).unwrap();
 }
 
+/// Checks that a plan runs on `a`, and on `b`, which has no quorum, only if its user vouches for the missing node.
+fn assert_plan_needs_quorum(cluster: &Containers) {
+    let programs = Path::new(CIB_GEN).parent().unwrap().display();
+    let start = format!("PATH={programs}:$PATH; cd /run");
+    let write_plan = format!(
+        "{start}; cibadmin --query | sed 's/score=\"9\"/score=\"8\"/' >new.xml; cib-lint diff --live --format pcs -o plan.sh new.xml"
+    );
+    let has_change = |node| {
+        run_on(cluster, node, "cibadmin --query --scope constraints", "").contains("score=\"8\"")
+    };
+    for (node, lacks_quorum) in [("b", true), ("a", false)] {
+        let messages = run_on(cluster, node, &write_plan, "");
+        assert_eq!(
+            messages.contains("has no quorum"),
+            lacks_quorum,
+            "{messages}"
+        );
+        let ran = shell(cluster, node, &format!("{start}; sh plan.sh"), "");
+        assert_eq!(
+            ran.stderr.contains("this node has no quorum"),
+            lacks_quorum,
+            "{ran:?}"
+        );
+        assert_eq!(
+            (ran.code, has_change(node)),
+            (i32::from(lacks_quorum), !lacks_quorum),
+            "{ran:?}"
+        );
+    }
+    run_on(
+        cluster,
+        "b",
+        &format!("{start}; sh plan.sh --missing-nodes-are-off"),
+        "",
+    );
+    assert!(has_change("b"));
+}
+
 #[test]
 #[ignore = "live: needs a cluster"]
 fn advice_in_a_lasting_split_spares_the_serving_node() {
@@ -418,42 +456,7 @@ fn advice_in_a_lasting_split_spares_the_serving_node() {
     );
     let applied = shell(cluster, "a", &pipe, &changed);
     assert!(applied.code == 0 && interval("a"), "{applied:?}");
-
-    // The same goes for a plan, unless its user vouches for the missing node.
-    let programs = Path::new(CIB_GEN).parent().unwrap().display();
-    let start = format!("PATH={programs}:$PATH; cd /run");
-    let write_plan = format!(
-        "{start}; cibadmin --query | sed 's/score=\"9\"/score=\"8\"/' >new.xml; cib-lint diff --live --format pcs -o plan.sh new.xml"
-    );
-    let has_change = |node| {
-        run_on(cluster, node, "cibadmin --query --scope constraints", "").contains("score=\"8\"")
-    };
-    for (node, lacks_quorum) in [("b", true), ("a", false)] {
-        let messages = run_on(cluster, node, &write_plan, "");
-        assert_eq!(
-            messages.contains("has no quorum"),
-            lacks_quorum,
-            "{messages}"
-        );
-        let ran = shell(cluster, node, &format!("{start}; sh plan.sh"), "");
-        assert_eq!(
-            ran.stderr.contains("this node has no quorum"),
-            lacks_quorum,
-            "{ran:?}"
-        );
-        assert_eq!(
-            (ran.code, has_change(node)),
-            (i32::from(lacks_quorum), !lacks_quorum),
-            "{ran:?}"
-        );
-    }
-    run_on(
-        cluster,
-        "b",
-        &format!("{start}; sh plan.sh --missing-nodes-are-off"),
-        "",
-    );
-    assert!(has_change("b"));
+    assert_plan_needs_quorum(cluster);
 
     // A fencing would take the delay of 10 seconds.
     run(cluster, "sleep 20");
