@@ -98,7 +98,13 @@ pub(crate) fn reviewed_plan(
         ];
         let mut report = DiffReport::between(sides, old.project.analysed, NewSide::Change, linter)?;
         // The result has no comments from the new files, and so none of their allows.
-        remove_accepted(&mut report.consequences, || new.findings(old, linter));
+        remove_accepted(&mut report.consequences, || {
+            if !new.project.cluster.parsed().is_script {
+                return new.findings(old, linter);
+            }
+            let linter = linter.without_previews();
+            linter.lint_findings_only(new_files, linter.analyse(new_files).as_ref())
+        });
         if report.has_changes() {
             report.outdated = outdated::note(cib, new.project.cluster.cib);
         }

@@ -74,11 +74,14 @@ fn moves_and_renames_pass_both_gates() {
         let [review, diff] = both_gates(&repository(change), "main...", paths);
         // Renaming a resource, unlike a file, has a hidden side effect in each of the two clusters.
         let warnings = if change.contains("nightly") { 2 } else { 0 };
+        // Corosync takes a new cluster name only after a stop.
+        let stops = usize::from(change.contains("s/demo/shop/"));
         let lines = review.stdout.lines().count();
-        let side_effects = review.stdout.matches("hidden side effect").count();
+        let counts = ["hidden side effect", "`totem.cluster_name` needs a stop"]
+            .map(|words| review.stdout.matches(words).count());
         assert_eq!(
-            (review.code, lines, side_effects),
-            (0, warnings, warnings),
+            (review.code, lines, counts),
+            (0, warnings + stops, [warnings, stops]),
             "{change}: {review:?}"
         );
         assert_eq!(diff.code, 0, "{change}: {diff:?}");

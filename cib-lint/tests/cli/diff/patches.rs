@@ -171,6 +171,17 @@ fn writes_patch_with_older_or_accepted_error() {
         r#"<!-- cib-lint: allow(agent-requirement-unmet) a test --><primitive id="vip""#,
     );
     assert_written(OLD, &[BAD_ADDRESS, allow], "", 0);
+
+    let command = "pcs resource create second ocf:heartbeat:IPaddr2 ip=192.0.2.800\n";
+    for (comment, code) in [
+        ("", 1),
+        ("# cib-lint: allow(agent-requirement-unmet) a test\n", 0),
+    ] {
+        let script = format!("{comment}{command}");
+        let sandbox = Sandbox::new(&[("old", OLD.as_bytes()), ("add.sh", script.as_bytes())]);
+        let ran = sandbox.run(&["diff", "--format=patch", "old", "add.sh"]);
+        assert_eq!(ran.code, code, "{ran:?}");
+    }
 }
 
 #[test]
