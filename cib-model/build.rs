@@ -67,6 +67,7 @@ struct Options {
 #[serde(deny_unknown_fields)]
 struct ClusterOption {
     name: String,
+    read_by: String,
     #[serde(rename = "type")]
     kind: String,
     default: Option<String>,
@@ -379,8 +380,9 @@ fn write_cluster_options(code: &mut String) -> Result<(), Box<dyn Error>> {
         }
         writeln!(
             code,
-            "    ClusterOption {{ name: {:?}, kind: OptionKind::{}, default: {:?}, values: &[{values}], any_case: {}, since: {}, backported: &[{backported}], renamed_to: {:?}, former_default: {former_default}, min: {:?}, by_cluster: {}, internal: {}, needs: {needs} }},",
+            "    ClusterOption {{ name: {:?}, read_by: ReadBy::{}, kind: OptionKind::{}, default: {:?}, values: &[{values}], any_case: {}, since: {}, backported: &[{backported}], renamed_to: {:?}, former_default: {former_default}, min: {:?}, by_cluster: {}, internal: {}, needs: {needs} }},",
             option.name,
+            variant_name(&option.read_by),
             variant_name(&option.kind),
             option.default,
             option.any_case,

@@ -20,6 +20,7 @@ struct MetaAttributes {
 #[serde(deny_unknown_fields)]
 struct Meta {
     name: String,
+    read_by: String,
     kinds: Vec<String>,
     #[serde(rename = "type")]
     value: String,
@@ -68,8 +69,9 @@ pub(super) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
         };
         writeln!(
             code,
-            "    MetaAttribute {{ name: {:?}, kinds: &[{kinds}], value: OptionKind::{}, default: {:?}, defaults: &[{defaults}], invalid: {:?}, values: &[{values}], any_case: {}, since: {}, removed: {removed}, needs: {:?}, by_cluster: {} }},",
+            "    MetaAttribute {{ name: {:?}, read_by: ReadBy::{}, kinds: &[{kinds}], value: OptionKind::{}, default: {:?}, defaults: &[{defaults}], invalid: {:?}, values: &[{values}], any_case: {}, since: {}, removed: {removed}, needs: {:?}, by_cluster: {} }},",
             meta.name,
+            variant_name(&meta.read_by),
             variant_name(&meta.value),
             meta.default,
             meta.invalid,

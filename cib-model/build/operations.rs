@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 
 use serde::Deserialize;
 
-use super::read_table;
+use super::{read_table, variant_name};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -21,6 +21,7 @@ struct Tables {
 #[serde(deny_unknown_fields)]
 struct OperationOption {
     name: String,
+    read_by: String,
     #[serde(default)]
     only_attribute: bool,
     unset: Option<String>,
@@ -30,6 +31,7 @@ struct OperationOption {
 #[serde(deny_unknown_fields)]
 struct Action {
     name: String,
+    on_fail_read_by: String,
     #[serde(default)]
     recurs: bool,
 }
@@ -64,16 +66,21 @@ pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
     for row in tables.option {
         writeln!(
             code,
-            "    OperationFact {{ name: {:?}, only_attribute: {}, unset: {:?} }},",
-            row.name, row.only_attribute, row.unset
+            "    OperationFact {{ name: {:?}, read_by: ReadBy::{}, only_attribute: {}, unset: {:?} }},",
+            row.name,
+            variant_name(&row.read_by),
+            row.only_attribute,
+            row.unset
         )?;
     }
     writeln!(code, "];\nstatic ACTIONS: &[Action] = &[")?;
     for row in tables.action {
         writeln!(
             code,
-            "    Action {{ name: {:?}, recurs: {} }},",
-            row.name, row.recurs
+            "    Action {{ name: {:?}, on_fail_read_by: ReadBy::{}, recurs: {} }},",
+            row.name,
+            variant_name(&row.on_fail_read_by),
+            row.recurs
         )?;
     }
     writeln!(code, "];\nstatic ON_FAIL_VALUES: &[OnFailValue] = &[")?;

@@ -84,6 +84,7 @@ pub use pacemaker::operations::{
 pub use pacemaker::options::{
     ClusterOption, EnumValue, Needs, OptionKind, cluster_option, cluster_options, spellings,
 };
+pub use pacemaker::read_by::ReadBy;
 pub use pacemaker::retired::{
     Retired, retired_agent_class, retired_fence_parameter, retired_option, retired_option_value,
 };

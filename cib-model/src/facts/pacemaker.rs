@@ -4,6 +4,7 @@ pub(super) mod meta;
 pub(super) mod nodes;
 pub(super) mod operations;
 pub(super) mod options;
+pub(super) mod read_by;
 pub(super) mod retired;
 pub(super) mod rules;
 pub(super) mod status;

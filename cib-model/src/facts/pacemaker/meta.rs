@@ -1,7 +1,7 @@
 //! The meta-attributes of resources.
 
 use crate::facts::{
-    EnumValue, FORMER_META_ATTRIBUTES, META_ATTRIBUTES, OPTIONS_OF_OPERATIONS, OptionKind,
+    EnumValue, FORMER_META_ATTRIBUTES, META_ATTRIBUTES, OPTIONS_OF_OPERATIONS, OptionKind, ReadBy,
 };
 use crate::value::Version;
 
@@ -10,6 +10,8 @@ use crate::value::Version;
 pub struct MetaAttribute {
     /// The name of the meta-attribute.
     pub name: &'static str,
+    /// The part of a comparison that reads a changed value.
+    pub read_by: ReadBy,
     /// The kinds of resource on which it has an effect. Empty if the cluster sets it itself.
     pub kinds: &'static [MetaKind],
     /// The type of the value.

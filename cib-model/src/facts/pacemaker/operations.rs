@@ -2,7 +2,7 @@
 
 use crate::facts::{
     ACTIONS, CONTROL_PORT, ON_FAIL_VALUES, OPERATION_FACTS, REMOTE_ADDRESSES, REMOTE_PORT,
-    RESERVED_DIRS,
+    RESERVED_DIRS, ReadBy,
 };
 
 /// An option of an operation, such as `timeout`.
@@ -10,6 +10,8 @@ use crate::facts::{
 pub struct OperationFact {
     /// The option name, as an XML attribute or in an nvpair.
     pub name: &'static str,
+    /// The part of a comparison that reads a changed value.
+    pub read_by: ReadBy,
     /// Whether the option works only as an XML attribute of `<op>`, and not as a meta-attribute.
     pub only_attribute: bool,
     /// A description of the behavior when the option is not set.
@@ -21,6 +23,8 @@ pub struct OperationFact {
 pub struct Action {
     /// The action name, which is case-sensitive.
     pub name: &'static str,
+    /// The part of a comparison that reads a changed `on-fail` of this action.
+    pub on_fail_read_by: ReadBy,
     /// Whether Pacemaker accepts the action as a recurring operation.
     pub recurs: bool,
 }

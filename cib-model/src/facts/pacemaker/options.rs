@@ -1,6 +1,6 @@
 //! Pacemaker's cluster options, with their types, defaults and releases.
 
-use crate::facts::CLUSTER_OPTIONS;
+use crate::facts::{CLUSTER_OPTIONS, ReadBy};
 use crate::value::Version;
 
 /// A cluster option.
@@ -8,6 +8,8 @@ use crate::value::Version;
 pub struct ClusterOption {
     /// The option name.
     pub name: &'static str,
+    /// The part of a comparison that reads a changed value.
+    pub read_by: ReadBy,
     /// The type of the value.
     pub kind: OptionKind,
     /// The value that applies if the option is absent or invalid.
