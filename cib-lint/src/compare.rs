@@ -44,6 +44,7 @@ pub(crate) mod services;
 pub(crate) mod shared_machines;
 pub(crate) mod side;
 mod terminal;
+mod unmodelled;
 
 use cib_model::diff::{ActionKind, ObjectKind, PropertyKind, TrapKind};
 use consequences::gates::{ChangeGate, Reaction};
@@ -77,7 +78,8 @@ pub struct DiffReport {
     /// A note if the new configuration is an earlier export of the same cluster, and so may undo later changes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub outdated: Option<String>,
-    /// What the reader must know first: that a text is damaged, that the cluster has no quorum, or that it must be restarted.
+    /// What the reader must know first: that a text is damaged, that the cluster has no quorum, that it must be restarted, or
+    /// that a new service does not start yet.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub warnings: Vec<String>,
     /// Whether the actions could be predicted. If not, `actions` is empty and `reason` explains why.

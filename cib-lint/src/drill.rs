@@ -29,6 +29,7 @@ mod json;
 pub(crate) mod known_case;
 mod locations;
 mod outcome;
+mod pending;
 mod query;
 #[cfg(feature = "cli")]
 pub(crate) mod result_line;
@@ -71,6 +72,7 @@ pub struct DrillReport {
     is_read_in_part: bool,
     is_fencing_disabled: bool,
     conditions: Conditions,
+    pending: pending::Pending,
     /// The release that is assumed.
     pacemaker: String,
     /// The name of the cluster, if the document has it.
@@ -208,6 +210,9 @@ pub struct PlayedEvent {
     /// Whether `on-fail` leaves the failed resource as it is. [`reaction`](Self::reaction) reports this too.
     #[serde(skip)]
     pub is_left_alone: bool,
+    /// Whether the instance that fails is blocked already, as by a lost ticket with `loss-policy=freeze`.
+    #[serde(skip)]
+    is_blocked: bool,
     /// Whether the outcome follows the first failure: Pacemaker does not retry the start on that node.
     #[serde(skip)]
     pub is_at_once: bool,
@@ -315,7 +320,7 @@ pub enum Reaction {
     Standby,
     /// The failure goes unnoticed: the resource is in maintenance, so its monitors do not run.
     NothingInMaintenance,
-    /// The cluster notices the failure, but does not restart the resource (`is-managed=false`).
+    /// The cluster notices the failure, but does not restart the resource, because it is blocked or has `is-managed=false`.
     Unmanaged,
 }
 

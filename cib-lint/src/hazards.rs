@@ -181,6 +181,9 @@ impl HazardKind {
             | Kind::RequestedOutage
             | Kind::OutageBetweenSteps
             | Kind::Separation
+            | Kind::NeverStarts
+            | Kind::StartsLater
+            | Kind::DependencyLost
             | Kind::ManualStop
             | Kind::Unmanaged
             | Kind::OutdatedData

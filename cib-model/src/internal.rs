@@ -167,6 +167,7 @@ pub use crate::simulation::diff::{
     resilience::Avoidance,
     sites::{Site, has_arbitrary_id, sites},
     unmanaged::Unmanaged,
+    unstarted::{Hindrance, Unstarted},
 };
 #[cfg(feature = "simulation")]
 pub use crate::simulation::drill::{

@@ -69,8 +69,15 @@ fn describe(outage: &Outage, prediction: &DiffReport, remark: &str) -> String {
 }
 
 fn finding(outage: &Outage, prediction: &DiffReport, now: Option<DateTime>) -> Finding {
-    let mut message = describe(outage, prediction, " as a side effect");
-    if let Some(cause) = prediction.cause_of_outage(&outage.primitives) {
+    let remark = if outage.is_new {
+        ""
+    } else {
+        " as a side effect"
+    };
+    let mut message = describe(outage, prediction, remark);
+    if !outage.is_new
+        && let Some(cause) = prediction.cause_of_outage(&outage.primitives)
+    {
         message = format!("{message}: see {cause}");
     }
     Finding::new(
@@ -95,6 +102,7 @@ fn help(outage: &Outage, now: Option<DateTime>) -> String {
     };
     let remedy = match &outage.caveat {
         Some(caveat) => format!("{} before you apply the change", caveat.remedy),
+        None if outage.is_new => "remove the obstacle that `cib-lint drill` shows".to_owned(),
         None => "correct the change".to_owned(),
     };
     format!(

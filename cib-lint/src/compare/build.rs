@@ -14,7 +14,7 @@ use cib_model::{SourceFile, Span};
 
 use super::consequences::findings::raise_severities;
 use super::consequences::gates::ChangeGate;
-use super::consequences::{Evidence, regressions};
+use super::consequences::{Evidence, regressions, unstarted};
 use super::files::changed_files;
 use super::notes::Notes;
 use super::obstacle::Obstacle;
@@ -22,7 +22,7 @@ use super::services::Services;
 use super::side::{NewSide, Side};
 use super::{
     Action, Cause, Change, ChangeKind, CompareError, DeferredActions, DiffReport, NodeAction,
-    NodeActionKind, Object, Property, Start, Trap, damage, outdated, script,
+    NodeActionKind, Object, Property, Start, Trap, damage, outdated, script, unmodelled,
 };
 use crate::linter::Linter;
 use crate::linter::analysis::AnalysedFile;
@@ -68,6 +68,7 @@ impl DiffReport {
                 preconditions = outage_preconditions(&diff, before, after, &options);
             }
 
+            unstarted::remove_running(&mut diff, after);
             let services = Services::new(&diff, &preconditions, before, new.project);
             let mut report = Self::of_diff(old, new, &diff, services, None, linter);
             report.obstacle = Obstacle::of(&report, new.project);
@@ -132,7 +133,12 @@ impl DiffReport {
             new,
             changes: changes.len(),
         };
-        let effects = diff.effects.as_ref().ok();
+        // The consequences still have the harm that the simulation has found.
+        let reason = match &diff.effects {
+            Ok(_) => unmodelled::unknown_actions(diff),
+            Err(unknown) => Some(unknown.reason.clone()),
+        };
+        let effects = diff.effects.as_ref().ok().filter(|_| reason.is_none());
 
         let mut report = Self {
             pacemaker: new.cluster.version.to_string(),
@@ -144,11 +150,7 @@ impl DiffReport {
             is_damaged: !warnings.is_empty(),
             warnings,
             known: effects.is_some(),
-            reason: diff
-                .effects
-                .as_ref()
-                .err()
-                .map(|it| builder.redact_message(&it.reason)),
+            reason: reason.map(|it| builder.redact_message(&it)),
             start: effects.map(starting_state),
             state: state.iter().map(|it| builder.change(it)).collect(),
             is_script: new.cluster.parsed().is_script,

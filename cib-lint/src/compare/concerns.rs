@@ -70,6 +70,8 @@ impl DiffReport {
             ..Concern::new(format!("{clause}, unlike the old one"))
         }));
         concerns.extend(self.losses());
+        concerns.extend(self.with_own_clause(Kind::DependencyLost));
+        concerns.extend(self.with_own_clause(Kind::StartsLater));
         concerns.extend(self.lost_fallbacks());
         concerns.extend(self.side_effects());
         concerns.extend(self.other_consequences());
@@ -130,6 +132,17 @@ impl DiffReport {
 
     fn warnings_of(&self, kind: Kind) -> impl Iterator<Item = &Consequence> {
         self.warnings().filter(move |it| it.kind == kind)
+    }
+
+    /// Describes the warnings of a kind. The message of the first is also the clause.
+    fn with_own_clause(&self, kind: Kind) -> Vec<Concern> {
+        let describe = |warning: &Consequence| Concern {
+            help: warning.help.clone(),
+            ..Concern::new(warning.message.clone())
+        };
+        let concerns: Vec<_> = self.warnings_of(kind).map(describe).collect();
+        let clause = concerns.first().map(|first| first.message.clone());
+        with_clause(concerns, clause)
     }
 
     fn machine_concerns(&self) -> Vec<Concern> {
@@ -218,6 +231,8 @@ impl DiffReport {
                 | Kind::MachineChanges
                 | Kind::MachineMayChange
                 | Kind::Separation
+                | Kind::DependencyLost
+                | Kind::StartsLater
                 | Kind::FailoverLost
                 | Kind::RecoveryLost
                 | Kind::FallbackLost

@@ -4,6 +4,7 @@
 //! `kind` and `gates` define the kinds and that table. Each other part finds the consequences of one subject.
 
 mod corosync;
+mod dependencies;
 mod failures;
 mod fenced_nodes;
 pub(super) mod fencing;
@@ -21,6 +22,7 @@ pub(super) mod regressions;
 pub(crate) mod splits;
 pub(super) mod swap;
 mod taken_machines;
+pub(super) mod unstarted;
 
 use cib_model::Cluster;
 use cib_model::diff::Diff;
@@ -208,6 +210,13 @@ impl DiffReport {
             &change.config().diff_options(),
         ));
         all.extend(harms::immediate(diff, old, new));
+        all.extend(unstarted::find(diff));
+        if change.writer.is_none() {
+            all.extend(dependencies::find(
+                [old.cluster, new.cluster],
+                &diff.changes,
+            ));
+        }
         all.extend(interruptions::of_services(&change));
         all.extend(interruptions::disruption(self));
         all.extend(interruptions::side_effects(self));
@@ -229,10 +238,13 @@ impl DiffReport {
         }
         all.extend(swap_finding.flatten());
 
-        // These two have no other place in a report.
-        let leading = all
-            .iter()
-            .filter(|it| matches!(it.kind, Kind::NoQuorum | Kind::ClusterRestart));
+        // These have no other place in a report.
+        let leading = all.iter().filter(|it| {
+            matches!(
+                it.kind,
+                Kind::NoQuorum | Kind::ClusterRestart | Kind::StartsLater
+            )
+        });
         self.warnings.extend(leading.map(Consequence::with_remedy));
         self.consequences = all;
         self.better = better;

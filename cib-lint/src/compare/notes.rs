@@ -7,7 +7,7 @@ use cib_model::secrets::Secrets;
 use super::consequences::fencing::describe_unknown;
 use super::consequences::quorum::QuorumChange;
 use super::consequences::regressions::Regressions;
-use super::{Change, DiffReport};
+use super::{Change, DiffReport, unmodelled};
 use crate::linter::project::Project;
 use crate::report::not_checked::{Cause, NotChecked, Omission, Topic};
 use crate::text::phrases::{count, line, short_list};
@@ -101,6 +101,9 @@ impl<'n, 's> Notes<'n, 's> {
         }
         if let Some(reason) = unknown_failures(diff) {
             self.gap(&format!("the outcome of some failures, because {reason}"));
+        }
+        if let Some(subject) = unmodelled::unknown_effects(diff) {
+            self.gap(&subject);
         }
         if diff.changes.iter().any(|change| change.is_state) {
             self.remark("replacing the whole CIB overwrites the state; a plan (--format pcs, crm or patch) keeps it");

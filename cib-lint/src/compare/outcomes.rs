@@ -3,8 +3,10 @@
 use cib_model::Cluster;
 use cib_model::cluster::ClusterResource;
 use cib_model::diff::{EventChange, Harm, Scenario};
+use cib_model::drill::FailingOperation;
 use cib_model::internal::{Avoidance, StableSort as _};
 use cib_model::text::prose_list;
+use cib_model::value::{Duration, Scalar as _};
 use foldhash::{HashMap, HashSet};
 
 use super::consequences::MAX_NAMES;
@@ -80,6 +82,11 @@ pub(super) fn describe(outcomes: &[&Outcome<'_>], new: &Cluster<'_>) -> String {
             node: None,
         }
         | Scenario::ResourceKeepsFailing(id)
+        | Scenario::FailsOnce {
+            resource: id,
+            node: None,
+            ..
+        }
         | Scenario::StopFails(id)
             if outcomes.len() == 1 && is_only_subject(id) =>
         {
@@ -235,11 +242,47 @@ pub(super) fn describe_scenario(scenario: &Scenario) -> String {
         },
         Scenario::HypervisorFails(host) => format!("if the hypervisor {host} fails"),
         Scenario::ResourceKeepsFailing(id) => format!("if {id} keeps failing"),
+        Scenario::FailsOnce {
+            resource,
+            operation,
+            node,
+        } => match (operation, node) {
+            (FailingOperation::Monitor, Some(node)) => {
+                format!("if {resource} fails once on {node}")
+            }
+            (FailingOperation::Monitor, None) => format!("if {resource} fails once"),
+            (FailingOperation::MigrateFrom, _) => {
+                format!("if a migration of {resource} fails on the target node")
+            }
+            (other, _) => format!("if {} of {resource} fails", describe_operation(*other)),
+        },
         Scenario::StartFailsOnce(id) => format!("if one start of {id} fails"),
         Scenario::StopFails(id) => format!("if a stop of {id} fails"),
         Scenario::ColdStart => "after a cold start".to_owned(),
         _ => "after a failure".to_owned(),
     }
+}
+
+/// Returns a phrase such as "a promotion".
+pub(super) fn describe_operation(operation: FailingOperation) -> &'static str {
+    match operation {
+        FailingOperation::Promote => "a promotion",
+        FailingOperation::Demote => "a demotion",
+        FailingOperation::MigrateTo | FailingOperation::MigrateFrom => "a migration",
+        _ => "a monitor",
+    }
+}
+
+/// Returns whether the failure in a scenario is a single one, and has a `failure-timeout` in the new configuration.
+fn expires(scenario: &Scenario, new: &Cluster<'_>) -> bool {
+    let Scenario::FailsOnce { resource, .. } = scenario else {
+        return false;
+    };
+    let timeout = new
+        .resource(resource)
+        .and_then(|own| new.meta_of(own, "failure-timeout"));
+    timeout
+        .is_some_and(|it| Duration::read(it.value.as_str()).is_ok_and(|time| time > Duration::ZERO))
 }
 
 /// A verb phrase in two forms, such as "stays down" and "staying down".
@@ -277,6 +320,9 @@ fn predicate(outcomes: &[&Outcome<'_>], subjects: usize, new: &Cluster<'_>) -> S
         Harm::Interrupted => phrase("be", "being", "interrupted"),
         Harm::NeverMoves => phrase("restart", "restarting", "in place forever"),
         Harm::NeedsCleanup => phrase("need", "needing", "a cleanup"),
+        _ if event.is_worse && expires(&event.scenario, new) => {
+            phrase("stay", "staying", "down until the failure expires")
+        }
         _ => phrase("stay", "staying", "down"),
     };
 

@@ -548,6 +548,9 @@ fn describe_result(report: &DiffReport) -> String {
             sentences.push(format!("When the maintenance ends: {}", parts.join(", ")));
         }
     }
+    if report.has(ConsequenceKind::StartsLater) {
+        sentences.push("A new service does not start yet".to_owned());
+    }
     if report.has(ConsequenceKind::NoQuorum) {
         sentences.insert(0, "No quorum".to_owned());
     }
@@ -564,6 +567,8 @@ fn describe_result(report: &DiffReport) -> String {
     for (kind, sentence) in [
         (ReportedAs::Outage, "Services go down as a side effect"),
         (ReportedAs::Interruption, "Services are down between steps"),
+        (ReportedAs::Unstarted, "A new service cannot start"),
+        (ReportedAs::Dependency, "A dependency is lost"),
         (
             ReportedAs::ManualStop,
             "Managed resources are stopped by hand",

@@ -5,12 +5,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use cib_model::diff::{
     ChangeKind, Diff, EventChange, Harm, ObjectKind, PropertyChange, PropertyKind, Scenario,
 };
-use cib_model::internal::{Phase, Preconditions, predictions};
+use cib_model::drill::FailingOperation;
+use cib_model::internal::{Hindrance, Phase, Preconditions, predictions};
 use cib_model::text::{prose_list, quote_value, truncated_list};
 use cib_model::value::{Scalar as _, Score};
 use cib_model::{Cluster, Span};
 
-use super::outcomes::{describe_scenario, trigger};
+use super::outcomes::{describe_operation, describe_scenario, trigger};
 use super::preconditions::Caveat;
 use crate::linter::project::Project;
 use crate::report::objects::quoted_names;
@@ -23,7 +24,7 @@ const MAX_NAMES: usize = 3;
 pub(crate) struct Services {
     /// The service of each primitive, old or new.
     owners: BTreeMap<String, Owner>,
-    /// The outages that the change has not asked for.
+    /// The outages that the change has not asked for, followed by the new services that no node can run.
     pub(crate) outages: Vec<Outage>,
     pub(crate) losses: Vec<Loss>,
     /// The primitives that stop, and then run nowhere.
@@ -56,6 +57,8 @@ pub(crate) struct Outage {
     pub(crate) primitives: Vec<String>,
     pub(crate) harm: Harm,
     pub(crate) phase: Phase,
+    /// Whether the change adds the primitives, so that they have never run.
+    pub(crate) is_new: bool,
     /// The state that the outage depends on, if it is the same for all primitives.
     pub(crate) caveat: Option<Caveat>,
 }
@@ -68,8 +71,36 @@ pub(crate) struct Loss {
     /// The first event that shows it, such as "if n2 fails". `None` if it needs none.
     pub(crate) event: Option<String>,
     is_at_cold_start: bool,
+    /// Whether Pacemaker gives up after a failure, so that it is no matter of a failover.
+    is_unrecovered: bool,
     /// A predicate such as "stays down if it fails", if the event is the failure of the only primitive concerned.
     after_own_failure: Option<String>,
+}
+
+impl Outage {
+    /// Returns the outage of a primitive that runs nowhere as soon as the change is applied.
+    fn new(id: &str, new: &Project<'_>) -> Self {
+        let top = new
+            .cluster
+            .resource(id)
+            .map(|own| new.cluster.outermost(own));
+        Self {
+            service: redact(top.as_ref().map_or(id, |top| top.id()), new),
+            kind: top.as_ref().map_or("primitive", |top| top.tag()),
+            span: top
+                .and_then(|top| new.written_span(top.span()))
+                .unwrap_or(Span::new(0, 0)),
+            primitives: vec![redact(id, new)],
+            harm: Harm::RunsNowhere,
+            phase: Phase::Now,
+            is_new: false,
+            caveat: None,
+        }
+    }
+
+    fn is_like(&self, other: &Self) -> bool {
+        (&self.harm, self.phase, self.is_new) == (&other.harm, other.phase, other.is_new)
+    }
 }
 
 impl Services {
@@ -107,19 +138,27 @@ impl Services {
                     let caveat = preconditions
                         .get(&outage.resource)
                         .map(|own| Caveat::new(own, &|name| redact(name, new)));
-                    services.add_outage(
-                        &outage.resource,
-                        &outage.harm,
-                        prediction.phase,
+                    services.add_outage(Outage {
+                        harm: outage.harm.clone(),
+                        phase: prediction.phase,
                         caveat,
-                        new,
-                    );
+                        ..Outage::new(&outage.resource, new)
+                    });
                 }
             }
             for event in prediction.events.iter().filter(|event| is_loss(event)) {
                 losses
                     .entry((&event.resource, &event.harm))
                     .or_insert(Some(&event.scenario));
+            }
+        }
+
+        for service in &diff.unstarted {
+            if service.hindrance == Hindrance::Configuration {
+                services.add_outage(Outage {
+                    is_new: true,
+                    ..Outage::new(&service.resource, new)
+                });
             }
         }
 
@@ -144,6 +183,8 @@ impl Services {
                 },
                 event: scenario.map(|scenario| redact(&describe_scenario(scenario), new)),
                 is_at_cold_start: scenario == Some(&Scenario::ColdStart),
+                is_unrecovered: *harm == Harm::NotRecovered
+                    || matches!(scenario, Some(Scenario::FailsOnce { .. })),
             });
         }
         services
@@ -225,39 +266,18 @@ impl Services {
         }
     }
 
-    /// Adds a primitive to the outage of its service. The primitives of a service come one after another.
-    fn add_outage(
-        &mut self,
-        id: &str,
-        harm: &Harm,
-        phase: Phase,
-        caveat: Option<Caveat>,
-        new: &Project<'_>,
-    ) {
-        let top = new
-            .cluster
-            .resource(id)
-            .map(|own| new.cluster.outermost(own));
-        let service = redact(top.as_ref().map_or(id, |top| top.id()), new);
+    /// Adds the outage of a primitive to that of its service. The primitives of a service come one after another.
+    fn add_outage(&mut self, mut outage: Outage) {
         if let Some(last) = self.outages.last_mut()
-            && (&last.service, &last.harm, last.phase) == (&service, harm, phase)
+            && last.service == outage.service
+            && last.is_like(&outage)
         {
-            last.primitives.push(redact(id, new));
-            last.caveat.take_if(|own| Some(&*own) != caveat.as_ref());
+            last.primitives.append(&mut outage.primitives);
+            last.caveat
+                .take_if(|own| Some(&*own) != outage.caveat.as_ref());
             return;
         }
-
-        self.outages.push(Outage {
-            service,
-            kind: top.as_ref().map_or("primitive", |top| top.tag()),
-            span: top
-                .and_then(|top| new.written_span(top.span()))
-                .unwrap_or(Span::new(0, 0)),
-            primitives: vec![redact(id, new)],
-            harm: harm.clone(),
-            phase,
-            caveat,
-        });
+        self.outages.push(outage);
     }
 
     pub(crate) fn is_fence_device(&self, id: &str) -> bool {
@@ -306,12 +326,12 @@ impl Services {
 
     /// Returns a clause such as "takes down `share` (5 resources)", for the `outages` that are like `first`. It lacks the phase.
     pub(crate) fn describe_outages(&self, first: &Outage, outages: &[Outage]) -> String {
-        let alike = outages.iter().filter(|outage| {
-            (&outage.harm, outage.phase, &outage.caveat)
-                == (&first.harm, first.phase, &first.caveat)
-        });
+        let alike = outages
+            .iter()
+            .filter(|outage| outage.is_like(first) && outage.caveat == first.caveat);
         let names = self.list(alike.flat_map(|outage| &outage.primitives));
         match first.harm {
+            _ if first.is_new => format!("adds {names}, which no node can run"),
             Harm::NotPromoted => format!("leaves {names} unpromoted"),
             _ => format!("takes down {names}"),
         }
@@ -337,7 +357,7 @@ impl Services {
         let names = self.list(&loss.primitives);
         match &loss.harm {
             Harm::Separated(other) => format!("lets {names} run apart from {}", quote_value(other)),
-            Harm::NotRecovered => format!("leaves {names} without recovery"),
+            _ if loss.is_unrecovered => format!("leaves {names} without recovery"),
             _ => format!("removes a failover of {names}"),
         }
     }
@@ -351,10 +371,7 @@ impl Services {
 
     /// Describes the first kind of loss for a headline, as in "`db` cannot fail over if n1 fails".
     pub(crate) fn main_loss(&self) -> Option<String> {
-        let unrecovered = self
-            .losses
-            .iter()
-            .filter(|loss| loss.harm == Harm::NotRecovered);
+        let unrecovered = self.losses.iter().filter(|loss| loss.is_unrecovered);
         match &unrecovered.collect::<Vec<_>>()[..] {
             [] => {}
             [
@@ -411,6 +428,17 @@ fn describe_own_failure(
         {
             Some(format!("stays down if it {}", trigger(id, new)))
         }
+        (
+            Scenario::FailsOnce {
+                resource,
+                operation,
+                ..
+            },
+            _,
+        ) if resource == id => Some(match operation {
+            FailingOperation::Monitor => "stays down if it fails once".to_owned(),
+            other => format!("is not recovered if {} fails", describe_operation(*other)),
+        }),
         (Scenario::StopFails(_), _) => Some("is not recovered if it fails to stop".to_owned()),
         (Scenario::ResourceKeepsFailing(resource), _) if resource == id => {
             Some("cannot fail over if it keeps failing".to_owned())

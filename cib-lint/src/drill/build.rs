@@ -23,6 +23,7 @@ use foldhash::{HashMap, HashSet};
 use stage::{EventSimulator, new_event, placement};
 use unaffected::ServiceIndex;
 
+use super::pending::Pending;
 use super::{
     Assumed, AssumedQuorum, Conditions, DrillReport, EventKind, PlacedInstance, PlayedEvent,
     Service, UnknownEvent, query,
@@ -67,7 +68,7 @@ impl DrillReport {
         let mut report = Self::with_placements(cluster, Placements::Complete, None)?;
         let (companions, config) = (Companions::default(), Config::for_saved_cib(None));
         let findings = FencingFindings::new(cluster, &companions, HostFiles::NONE, &config);
-        fencing::add_verdicts(&mut report.events, &findings.verdicts);
+        report.add_verdicts(&findings.verdicts);
         Some(report)
     }
 
@@ -179,10 +180,7 @@ impl DrillReport {
     pub(crate) fn with_files(mut self, project: &Project<'_>) -> Self {
         self.is_read_in_part = project.unread.iter().any(NotChecked::leaves_cluster_open)
             || project.cluster.is_filtered();
-        fencing::add_verdicts(
-            &mut self.events,
-            &FencingFindings::of_project(project).verdicts,
-        );
+        self.add_verdicts(&FencingFindings::of_project(project).verdicts);
 
         for event in &mut self.events {
             let possible = event.possible.iter_mut().flat_map(|it| &mut it.harms);
@@ -224,6 +222,7 @@ impl DrillReport {
             is_read_in_part: false,
             pacemaker: cluster.version.to_string(),
             conditions: Conditions::default(),
+            pending: Pending::default(),
             running: Vec::new(),
             found: Vec::new(),
             assumed: Assumed::default(),
@@ -310,6 +309,9 @@ impl DrillReport {
         let judgement = Judgement::new(drill).ok();
         if let Some(judgement) = &judgement {
             replicas::add_causes(&mut self.events, cluster, judgement);
+            if self.has_status {
+                self.pending = Pending::new(judgement, &redactor);
+            }
         }
         self.assumed = Assumed {
             node_attributes: hides_node_attributes(cluster.parsed()),

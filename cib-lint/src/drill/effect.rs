@@ -68,6 +68,7 @@ pub(super) enum Kind {
     NoUnpromotedMonitor,
     LeftAlone,
     Unmanaged,
+    Blocked,
     NoRetry,
     Unfenceable,
     /// A warning says that the fencing may not work.
@@ -136,6 +137,7 @@ impl Kind {
             | Self::NonePromoted => Severity::Outage,
             Self::LeftAlone
             | Self::Unmanaged
+            | Self::Blocked
             | Self::Unfenceable
             | Self::FencingDisabled
             | Self::FencingDelayed
@@ -208,6 +210,7 @@ impl Kind {
             }
             Self::LeftAlone => "NOT RESTARTED: `on-fail` prevents it".to_owned(),
             Self::Unmanaged => "NOT RESTARTED: `is-managed` is `false`".to_owned(),
+            Self::Blocked => "NOT RESTARTED: it is blocked".to_owned(),
             Self::NoRetry => "Pacemaker does not try a restart first".to_owned(),
             Self::Unfenceable => format!("{node} CANNOT BE FENCED"),
             Self::FencingDisputed => format!("the fencing of {node} may not work"),

@@ -64,14 +64,19 @@ pub(crate) fn check(report: &DrillReport, limit: Limit, accepts: Accepts<'_>) ->
                 .start()
                 .is_none_or(|start| !start.placement.contains(instance))
         });
+    let mut effects = report.pending_effects();
+    for instance in down {
+        let effect = Effect {
+            kind: Kind::Nowhere,
+            place: Place::Unnamed,
+            resource: instance.member(),
+        };
+        if !effects.contains(&effect) {
+            effects.push(effect);
+        }
+    }
     let now = Outcome {
-        certain: down
-            .map(|instance| Effect {
-                kind: Kind::Nowhere,
-                place: Place::Unnamed,
-                resource: instance.member(),
-            })
-            .collect(),
+        certain: effects,
         doubt: report.doubt.as_deref(),
         possible: Vec::new(),
     };

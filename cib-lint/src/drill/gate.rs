@@ -31,7 +31,7 @@ impl DrillReport {
 
     /// Returns the worst result of any event.
     pub fn worst(&self) -> Severity {
-        if self.gaps().next().is_some() {
+        if self.gaps().next().is_some() || !self.pending_outages().is_empty() {
             return Severity::Outage;
         }
         let severities = self.outcomes().map(|outcome| outcome.severity());
@@ -86,9 +86,14 @@ impl DrillReport {
     }
 
     fn outcomes(&self) -> impl Iterator<Item = EventOutcome<'_>> {
-        self.events.iter().map(|event| match event.event {
+        let of_events = self.events.iter().map(|event| match event.event {
             EventKind::Start | EventKind::Now => failures::without_failure(self, event),
             _ => EventOutcome::new(self, event),
-        })
+        });
+        let effects = self.pending_effects();
+        of_events.chain((!effects.is_empty()).then(|| EventOutcome {
+            certain: effects,
+            ..EventOutcome::default()
+        }))
     }
 }

@@ -139,6 +139,7 @@ fn reactions<'r>(event: &'r PlayedEvent, node: Place<'r>) -> Vec<Effect<'r>> {
         Reaction::NothingInRole => vec![Kind::NoUnpromotedMonitor],
         Reaction::NothingInMaintenance => vec![Kind::InMaintenance],
         Reaction::LeftAlone => vec![Kind::LeftAlone],
+        Reaction::Unmanaged if event.is_blocked => vec![Kind::Blocked],
         Reaction::Unmanaged => vec![Kind::Unmanaged],
         Reaction::Standby => vec![Kind::Standby],
     };
@@ -163,7 +164,29 @@ fn reactions<'r>(event: &'r PlayedEvent, node: Place<'r>) -> Vec<Effect<'r>> {
         },
         resource,
     });
-    effects.chain(guest_reactions(event)).collect()
+    effects
+        .chain(guest_reactions(event))
+        .chain(lasting_failure(event))
+        .collect()
+}
+
+/// Returns the outage of a blocked resource that fails, unless another instance has its role. The placement still shows it.
+fn lasting_failure(event: &PlayedEvent) -> Option<Effect<'_>> {
+    let resource = event
+        .subject
+        .as_deref()
+        .filter(|_| event.is_blocked && event.reaction == Reaction::Unmanaged)?;
+    let (failing, others): (Vec<_>, Vec<_>) = event
+        .before
+        .iter()
+        .filter(|it| it.resource == resource)
+        .partition(|it| it.node == event.node);
+    let role = failing.first()?.role;
+    others.iter().all(|it| it.role < role).then_some(Effect {
+        kind: Kind::Nowhere,
+        place: Place::Unnamed,
+        resource,
+    })
 }
 
 /// Returns what goes wrong when a node must be fenced.

@@ -14,7 +14,11 @@ const MAX_RESOURCES: usize = 3;
 /// Returns the last line of the report. `outcome` decides the exit status, and can tolerate an outage.
 pub(crate) fn result_line(report: &DrillReport, outcome: Outcome) -> String {
     let severity = report.worst();
-    let down: BTreeSet<_> = report.gaps().map(str::to_owned).collect();
+    let down: BTreeSet<_> = report
+        .gaps()
+        .chain(report.pending_outages())
+        .map(str::to_owned)
+        .collect();
     let is_unfenceable = report.has(Kind::Unfenceable);
     let fact = match severity {
         Severity::Outage if !down.is_empty() => &format!(

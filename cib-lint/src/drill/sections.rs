@@ -125,6 +125,7 @@ impl Overview {
         let is_long = is_long.sum::<usize>() > MAX_LINES;
         let mut sections = current_placements(report);
         let shows_present = !sections.is_empty();
+        sections.extend(pending_problems(report));
 
         for alike in rows.chunk_by(|one, other| one.severity == other.severity) {
             let severity = alike[0].severity;
@@ -208,6 +209,7 @@ pub(super) fn requested(report: &DrillReport) -> Vec<Section> {
         sections.push(Section::placement(heading, rows));
     }
 
+    sections.extend(pending_problems(report));
     let rows = events::rows(report, others);
     if let Some(worst) = rows.first() {
         let is_failure = worst.kind == EventKind::ResourceFails;
@@ -233,6 +235,22 @@ fn conditions(report: &DrillReport) -> Option<Section> {
         .map(|text| Row::remark(Line::new(text, Style::Doubtful)));
     (!report.conditions.clauses.is_empty())
         .then(|| Section::placement("Present conditions", rows.collect()))
+}
+
+/// Returns the section about what the pending actions do not repair, if a placement cannot show that.
+fn pending_problems(report: &DrillReport) -> Option<Section> {
+    let mut lines = lines::of_effects(&report.pending_effects(), None, Detail::Short, true);
+    if lines.is_empty() {
+        return None;
+    }
+    if !report.pending.unfenceable.is_empty() {
+        let text = "Pacemaker waits until you confirm it is off; the events assume that you have";
+        lines.push(Line::new(text, Style::Normal));
+    }
+    Some(Section::placement(
+        "Without a further failure",
+        lines.into_iter().map(Row::remark).collect(),
+    ))
 }
 
 /// Returns the placements from the status section, unless they equal that of a cold start.

@@ -189,7 +189,7 @@ impl<'s, 'v> Investigator<'s, 'v> {
     /// Returns the reason why Pacemaker's next actions are not known.
     pub(super) fn doubt(&self) -> Option<String> {
         let unknown = self.forecast.unknown.clone();
-        unknown.or_else(|| self.assumed_score())
+        unknown.or_else(|| self.awaited_score())
     }
 
     /// Explains why the service with this index has no active instance.

@@ -2,15 +2,19 @@
 
 mod concerns;
 mod corosync;
+mod dependencies;
 mod hand_written;
 mod machines;
 mod matching;
+mod new_services;
 mod omissions;
 mod outages;
 mod parameters;
+mod recovery;
 mod revisions;
 mod state;
 mod summary;
+mod unmodelled;
 mod verdicts;
 
 use std::fs;

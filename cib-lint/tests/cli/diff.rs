@@ -1,6 +1,7 @@
 //! `cib-lint diff`: changes, actions, traps, inputs and exit codes.
 
 mod gates;
+mod history;
 mod operations;
 mod patches;
 mod plans;

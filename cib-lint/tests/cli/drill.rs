@@ -3,6 +3,7 @@
 mod fail_on;
 mod lost_quorum;
 mod migration;
+mod pending;
 mod possible;
 mod scenario;
 mod start;

@@ -9,6 +9,8 @@
 //! | `effects` | runs the [drill's](crate::drill) scheduler, and links each action to the changes that cause it |
 //! | `script` | does that for each step of a script |
 //! | `outages`, `interruptions`, `unmanaged` | find the services that no longer work afterwards or between two steps, or are no longer managed |
+//! | `unstarted` | finds the new services that do not start |
+//! | `edited`, `unmodelled` | find the resources whose settings change, and the changed settings that nothing reads |
 //! | `manual_stops` | finds the commands of a script that stop a managed resource without the cluster |
 //! | `reach`, `resilience`, `recovery` | select the failures to simulate, and find those that have another outcome after the change |
 //! | `new_nodes` | lets the nodes that a change adds join before these failures |
@@ -36,6 +38,7 @@
 mod causes;
 pub(crate) mod changes;
 mod checksum;
+mod edited;
 mod effects;
 pub(crate) mod failover;
 mod freshness;
@@ -59,7 +62,9 @@ pub(crate) mod state;
 mod status;
 mod traps;
 pub(crate) mod unmanaged;
+mod unmodelled;
 mod unprinted;
+pub(crate) mod unstarted;
 
 pub use causes::Cause;
 use causes::relations::Relations;
@@ -74,6 +79,7 @@ pub use script::apply_script;
 pub use sections::Fragment;
 use state::StateFilter;
 pub use traps::{Trap, TrapKind};
+pub use unmodelled::Unmodelled;
 
 use crate::cib::Parsed;
 use crate::cib::gap::assumption;
@@ -159,6 +165,11 @@ pub struct Diff {
     pub events: Vec<EventChange>,
     /// The changes that do more than they seem to.
     pub traps: Vec<Trap>,
+    /// The changed settings whose effects are not known.
+    pub unmodelled: Vec<Unmodelled>,
+    /// The new services that do not start.
+    #[doc(hidden)]
+    pub unstarted: Vec<unstarted::Unstarted>,
     /// The parts that could not be compared, such as ``the parameter `passwd` of `ipmi1`, whose value is hidden``.
     pub not_compared: Vec<String>,
     /// The assumptions about the commands of a script.
@@ -268,6 +279,8 @@ impl Diff {
             effects: Ok(Effects::none(old_cluster)),
             events: Vec::new(),
             traps: Vec::new(),
+            unmodelled: Vec::new(),
+            unstarted: Vec::new(),
             later: Vec::new(),
             unknown_failures: None,
             not_compared: comparison.not_compared,
@@ -291,6 +304,8 @@ impl Diff {
         retired::remove_nodes(&mut applied, old_cluster, new, options);
         let mut applied = changed_cluster(old_cluster, &applied, &options.agents);
         applied.set_node_files(&options.node_files[1]);
+        diff.unmodelled =
+            unmodelled::find([old_cluster, &applied], &diff.changes, &options.ignored);
         let at_once = Reconfiguration::start(old_cluster, options.now)
             .and_then(|mut it| it.apply(&applied, None).map(|()| it));
         // The order of resources breaks ties in the scheduler. It is worth showing only if it might move something.
@@ -329,26 +344,22 @@ impl Diff {
             result
         };
         match result {
-            Ok((reconfiguration, mut effects)) => {
-                if let Some(judgements) = outages::judge(&reconfiguration) {
-                    effects.outages =
-                        outages::find(&judgements, &applied, &diff.changes, &effects.stopped);
-                    effects.unmanaged = unmanaged::find(&judgements, &diff.changes);
-                }
-                if options.needs_failures([old_cluster, &applied], &diff.changes) {
+            Ok((reconfiguration, effects)) => {
+                let clusters = [old_cluster, &applied];
+                diff.add_effects(effects, &reconfiguration, clusters, options);
+                if options.needs_failures(clusters, &diff.changes) {
                     let relations = operations
                         .is_empty()
-                        .then(|| Relations::new([old_cluster, &applied], &diff.changes));
+                        .then(|| Relations::new(clusters, &diff.changes));
                     let failures = new_nodes::compare_failures(
                         &reconfiguration,
-                        [old_cluster, &applied],
+                        clusters,
                         &diff.changes,
                         relations.as_ref(),
                         options,
                     );
                     (diff.events, diff.unknown_failures) = (failures.changed, failures.unknown);
                 }
-                diff.effects = Ok(effects);
             }
             Err(_) if diff.changes.is_empty() && !is_stepwise => {}
             Err(reason) => diff.effects = Err(reason),
@@ -363,6 +374,25 @@ impl Diff {
             diff.add_later_phases([old_cluster, &applied], steps, options);
         }
         diff
+    }
+
+    /// Records the actions, and the services that do not work or are not managed afterwards.
+    fn add_effects(
+        &mut self,
+        mut effects: Effects,
+        reconfiguration: &Reconfiguration<'_, '_>,
+        clusters: [&Cluster<'_>; 2],
+        options: &DiffOptions,
+    ) {
+        if let Some(judgements) = outages::judge(reconfiguration) {
+            effects.outages =
+                outages::find(&judgements, clusters[1], &self.changes, &effects.stopped);
+            effects.unmanaged = unmanaged::find(&judgements, &self.changes);
+            if !options.skips_failures && options.only_failover.is_none() {
+                self.unstarted = unstarted::find(&judgements[1], clusters, &self.changes, options);
+            }
+        }
+        self.effects = Ok(effects);
     }
 
     fn add_assumptions(

@@ -69,8 +69,8 @@ pub(crate) mod what_if;
 
 pub use explain::Explainer;
 pub use outcome::{
-    Alternative, Event, Harm, HarmCause, HarmKind, Instance, InstanceRole, NodeScore, NotKnown,
-    Outcome, Placement, Possibility, Restart, ScorePart,
+    Alternative, Event, FailingOperation, Harm, HarmCause, HarmKind, Instance, InstanceRole,
+    NodeScore, NotKnown, Outcome, Placement, Possibility, Restart, ScorePart,
 };
 pub use plan::{FencedNode, FencingReason, Plan, PlanAction};
 pub use simulator::Drill;

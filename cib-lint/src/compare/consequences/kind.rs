@@ -3,7 +3,7 @@
 use serde::{Serialize, Serializer};
 
 /// The kind of a [`Consequence`](super::Consequence). It is serialized as one of `outage`, `interruption`, `manual-stop`, `unmanaged`,
-/// `replication`, `finding`, `fencing`, `fallback`, `quorum`, `fenced-node`, `failure` and `node-at-risk`.
+/// `unstarted`, `dependency`, `replication`, `finding`, `fencing`, `fallback`, `quorum`, `fenced-node`, `failure` and `node-at-risk`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum ConsequenceKind {
@@ -15,6 +15,12 @@ pub enum ConsequenceKind {
     OutageBetweenSteps,
     /// Resources that ran together now run apart.
     Separation,
+    /// A new service cannot start, even with all nodes online.
+    NeverStarts,
+    /// A new service does not start in the present state, or while another resource is disabled.
+    StartsLater,
+    /// A resource no longer gets something, such as a mount, from the resource that provided it.
+    DependencyLost,
     /// A script stops what the cluster manages.
     ManualStop,
     /// A node or a service is left unmanaged.
@@ -101,6 +107,8 @@ pub enum ConsequenceKind {
 pub(crate) enum ReportedAs {
     Outage,
     Interruption,
+    Unstarted,
+    Dependency,
     ManualStop,
     Unmanaged,
     Replication,
@@ -119,6 +127,8 @@ impl ConsequenceKind {
         Some(match self {
             Self::Outage | Self::Separation => ReportedAs::Outage,
             Self::OutageBetweenSteps => ReportedAs::Interruption,
+            Self::NeverStarts => ReportedAs::Unstarted,
+            Self::DependencyLost => ReportedAs::Dependency,
             Self::ManualStop => ReportedAs::ManualStop,
             Self::Unmanaged => ReportedAs::Unmanaged,
             Self::OutdatedData => ReportedAs::Replication,
@@ -135,6 +145,7 @@ impl ConsequenceKind {
             }
             Self::NewError | Self::NewWarning | Self::NewInfo => ReportedAs::Finding,
             Self::RequestedOutage
+            | Self::StartsLater
             | Self::Disruption
             | Self::ServiceStops
             | Self::ServiceMoves

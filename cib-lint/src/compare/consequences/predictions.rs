@@ -6,6 +6,7 @@ use cib_model::internal::{Phase, predictions, unknown_failures};
 
 use super::quorum::QuorumChange;
 use super::{Consequence, Evidence, Kind};
+use crate::compare::unmodelled::unknown_actions;
 
 pub(super) fn gaps(change: &Evidence<'_, '_, '_>) -> Vec<Consequence> {
     let mut all = Vec::new();
@@ -15,6 +16,12 @@ pub(super) fn gaps(change: &Evidence<'_, '_, '_>) -> Vec<Consequence> {
     {
         let message = format!("the failover is not checked, because {reason}");
         all.push(Consequence::new(Kind::FailuresUnpredicted, message));
+    }
+
+    if change.diff.effects.is_ok()
+        && let Some(reason) = unknown_actions(change.diff)
+    {
+        all.push(Consequence::unpredicted(&reason));
     }
 
     let old = change.old.cluster;

@@ -2,13 +2,16 @@
 
 use foldhash::HashMap;
 
-use crate::drill::{NotFenced, PlayedEvent};
+use crate::drill::{DrillReport, NotFenced, PlayedEvent};
 use crate::linter::core_checks::verdict::{Fenceability, NodeVerdict};
 
-pub(super) fn add_verdicts(events: &mut [PlayedEvent], verdicts: &[NodeVerdict]) {
-    let by_name = verdicts.iter().map(|node| (&*node.node, node)).collect();
-    for event in events {
-        add_to_event(event, &by_name);
+impl DrillReport {
+    pub(super) fn add_verdicts(&mut self, verdicts: &[NodeVerdict]) {
+        let by_name = verdicts.iter().map(|node| (&*node.node, node)).collect();
+        for event in &mut self.events {
+            add_to_event(event, &by_name);
+        }
+        self.apply_verdicts_to_pending(verdicts);
     }
 }
 

@@ -164,6 +164,8 @@ impl<'s, 'v, 'c> EventSimulator<'s, 'v, 'c> {
                 return played;
             }
 
+            played.is_blocked = unmanaged.is_none() && failing.is_some_and(|it| it.is_blocked);
+            let unmanaged = unmanaged.or(played.is_blocked.then_some(Reaction::Unmanaged));
             let unnoticed = unmonitored_reaction(self.cluster, resource, is_promoted)
                 .filter(|_| played.event != EventKind::StartFailsOnce);
             played.reaction = match (unnoticed, outcome.is_left_alone, outcome.is_standby_forced) {
@@ -351,6 +353,7 @@ pub(in crate::drill) fn new_event(event: &Event<'_>, redactor: &Redactor<'_>) ->
         reaction: Reaction::Recovery,
         is_unnoticed: false,
         is_left_alone: false,
+        is_blocked: false,
         is_at_once: false,
         not_fenced: None,
         lost_remote: None,

@@ -5,7 +5,7 @@ use cib_model::drill::HarmKind;
 use super::events::EventRow;
 use super::groups::group_by;
 use crate::drill::effect::Severity;
-use crate::drill::{DrillReport, PlacedInstance, PlayedEvent, Reaction};
+use crate::drill::{DrillReport, PlayedEvent, Reaction};
 use crate::text::phrases::{count, line, name, short_list};
 
 /// The maximum number of services that the result names.
@@ -64,9 +64,8 @@ pub(in crate::drill) fn blame(report: &DrillReport) -> Option<String> {
 /// Describes the worst result without its cause.
 fn worst_result(report: &DrillReport, rows: &[EventRow<'_>]) -> (String, Severity) {
     let outage = Severity::Outage;
-    let down = report.running.iter().filter(|it| report.is_gap(it));
     if let Some(names) =
-        list_services(down.map(PlacedInstance::member)).filter(|_| !rows.is_empty())
+        list_services(report.pending_outages().into_iter()).filter(|_| !rows.is_empty())
     {
         return (
             format!("some resources do not run, even without a failure ({names})"),

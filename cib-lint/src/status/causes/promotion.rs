@@ -156,14 +156,24 @@ impl<'v> Investigator<'_, 'v> {
         Some((summary, truncated_list(messages.iter(), MAX_STATES)))
     }
 
-    /// Returns why the forecast is unreliable, if it promotes a running clone whose agent has set no score.
-    pub(super) fn assumed_score(&self) -> Option<String> {
+    /// Returns why the forecast is unreliable, if it depends on the promotion score that a running clone has yet to get.
+    pub(super) fn awaited_score(&self) -> Option<String> {
         let mut services = self.snapshot.services.iter().enumerate();
         let (_, service) = services.find(|(index, service)| {
-            !self.forecast.nodes_of(*index, true).is_empty()
-                && self.snapshot.runs(service)
-                && !self.snapshot.is_promoted(service)
-                && self.without_score(service).is_some()
+            if !self.is_promotable(service)
+                || !self.snapshot.runs(service)
+                || self.snapshot.is_promoted(service)
+            {
+                return false;
+            }
+            // The forecast assumes a score for an instance that has yet to start.
+            if !self.forecast.nodes_of(*index, true).is_empty() {
+                return self.without_score(service).is_some();
+            }
+            self.scores
+                .keys()
+                .all(|owner| !service.is_named(owner.resource))
+                && self.why_unpromoted(*index).cause == Cause::PromotionScore
         })?;
         let id = quote_value(service.id());
         Some(format!(

@@ -168,7 +168,7 @@ fn failure_on_a_node_in_maintenance_is_not_noticed() {
 }
 
 #[test]
-fn result_mentions_a_blocked_resource() {
+fn resource_blocked_by_a_failure_is_an_outage() {
     let text = text(&include_str!("../../status/blocked.xml").replace("fence_dummy", "fence_xvm"));
-    assert!(text.ends_with("; backup is blocked already"), "{text}");
+    assert!(text.ends_with("even without a failure (backup)"), "{text}");
 }

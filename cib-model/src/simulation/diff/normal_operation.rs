@@ -18,13 +18,7 @@ pub fn has_maintenance(cluster: &Cluster<'_>) -> bool {
 /// Returns a copy in which Pacemaker manages everything. Failures stay, and lost nodes stay lost.
 pub fn without_maintenance<'a>(parsed: &Parsed<'a>) -> Parsed<'a> {
     let mut cib = parsed.cib.clone();
-    let sections = cib
-        .configuration
-        .iter_mut()
-        .flat_map(|all| &mut all.crm_config);
-    for section in sections {
-        overwrite(&mut section.property_sets, "maintenance-mode", "false");
-    }
+    overwrite_option(&mut cib, "maintenance-mode", "false");
     overwrite(node_attributes(&mut cib), "maintenance", "false");
     overwrite(meta_attributes(&mut cib), "maintenance", "false");
     overwrite(meta_attributes(&mut cib), "is-managed", "true");
@@ -58,6 +52,24 @@ pub(super) fn without_standby<'a>(parsed: &Parsed<'a>) -> Parsed<'a> {
 /// Takes all nodes out of standby.
 pub(in crate::simulation) fn end_standby(cib: &mut Cib<'_>) {
     overwrite(node_attributes(cib), "standby", "false");
+}
+
+/// Enables the resources that are stopped or demoted on purpose.
+pub(super) fn enable_all(cib: &mut Cib<'_>) {
+    overwrite(meta_attributes(cib), "target-role", "Started");
+}
+
+/// Gives a cluster option another value, if it is set.
+pub(super) fn overwrite_option(cib: &mut Cib<'_>, name: &str, value: &'static str) {
+    let sections = cib
+        .configuration
+        .iter_mut()
+        .flat_map(|all| &mut all.crm_config);
+    overwrite(
+        sections.flat_map(|section| &mut section.property_sets),
+        name,
+        value,
+    );
 }
 
 /// Returns a copy without maintenance, in which all nodes can run resources.

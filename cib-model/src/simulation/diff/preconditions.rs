@@ -8,11 +8,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use candidates::Candidate;
 
 use super::new_status::{has_fresh_status, is_unwanted};
-use super::normal_operation::without_maintenance;
+use super::normal_operation::{overwrite_option, without_maintenance};
 use super::outages::working_in_copy;
 use super::phases::predictions;
 use super::{Diff, DiffOptions, retired, sections};
-use crate::cib::Parsed;
+use crate::cib::{Location, Parsed};
 use crate::cluster::Cluster;
 use crate::cluster::changed::changed_cluster;
 use crate::cluster::node_files::with_files_of;
@@ -93,9 +93,41 @@ pub fn outage_preconditions(
     found
 }
 
+/// Grants the missing tickets in a copy of `original`, sets the missing node attributes, and removes the location constraints
+/// with dates.
+pub(super) fn end_waiting(copy: &mut Parsed<'_>, original: &Cluster<'_>, options: &DiffOptions) {
+    let unchanged = copy.with_cib(copy.cib.clone());
+    let cluster = with_files_of(
+        changed_cluster(original, &unchanged, &options.agents),
+        original,
+    );
+    for candidate in candidates::find(&cluster, &cluster) {
+        candidate.end(&mut copy.cib, &cluster);
+    }
+
+    let has_date = |location: &mut Location<'_>| {
+        location
+            .rules
+            .iter()
+            .any(|rule| rule.date_expressions().next().is_some())
+    };
+    let sections = copy
+        .cib
+        .configuration
+        .iter_mut()
+        .flat_map(|all| &mut all.constraints);
+    let removed: usize = sections
+        .map(|section| section.locations.extract_if(.., has_date).count())
+        .sum();
+    // In an opt-in cluster, such a constraint may be the one that allows a node.
+    if removed > 0 {
+        overwrite_option(&mut copy.cib, "symmetric-cluster", "true");
+    }
+}
+
 /// Finds the preconditions in `applied`, which is the new configuration with one of the statuses. Also returns those of the
 /// services `down` that do not work there.
-fn preconditions_in(
+pub(super) fn preconditions_in(
     applied: &Parsed<'_>,
     down: &BTreeSet<String>,
     old: &Cluster<'_>,

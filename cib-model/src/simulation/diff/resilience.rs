@@ -5,9 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::causes::relations::Relations;
 use super::reach::Reach;
 use super::{Change, ChangeKind, DiffOptions, NotPredicted, recovery};
-use crate::cluster::Cluster;
+use crate::cluster::{Cluster, NodeKind};
 use crate::simulation::drill::reconfigure::Reconfiguration;
-use crate::simulation::drill::{self, Drill, Event, HarmCause, HarmKind, InstanceRole, Placement};
+use crate::simulation::drill::{
+    self, Drill, Event, FailingOperation, HarmCause, HarmKind, InstanceRole, Placement,
+};
 use crate::text::hash::HashMap;
 use crate::value::{Role, Score};
 
@@ -32,6 +34,15 @@ pub enum Scenario {
     HypervisorFails(String),
     /// The monitor of this primitive fails again and again, although each start succeeds.
     ResourceKeepsFailing(String),
+    /// One operation of a resource fails, and the cause then goes away.
+    FailsOnce {
+        /// The primitive.
+        resource: String,
+        /// The operation.
+        operation: FailingOperation,
+        /// The node of the instance, for a clone.
+        node: Option<String>,
+    },
     /// One start of this primitive fails.
     StartFailsOnce(String),
     /// A stop of this primitive fails.
@@ -56,7 +67,7 @@ pub enum Harm {
     NeverMoves,
     /// It needs a cleanup by an administrator.
     NeedsCleanup,
-    /// It is a healthy node, and is fenced.
+    /// It is a healthy node or guest node, and is fenced.
     Fenced,
     /// It is a node that has failed with its hypervisor, and cannot be fenced.
     NotFenced,
@@ -165,10 +176,16 @@ pub(super) fn compare<'v>(
         .filter(|id| was.get(*id) != is.get(*id));
     let reach = Reach::new(reconfiguration, relations, changes, moved.copied());
 
-    let old_events = before.events();
-    let mut new_events = after.events();
-    let [changes_threshold, changes_timeout] = ["migration-threshold", "failure-timeout"]
-        .map(|name| changes.iter().any(|change| change.touches(&[name])));
+    let mut with_new_recovery = BTreeSet::new();
+    if options.only_failover.is_none() {
+        with_new_recovery =
+            recovery::changed_resources([before.drill.cluster, after.drill.cluster], changes);
+    }
+    let mut old_events = before.events(&with_new_recovery);
+    let mut new_events = after.events(&with_new_recovery);
+    let changes_threshold = changes
+        .iter()
+        .any(|change| change.touches(&["migration-threshold"]));
     let hosts = comparable_hosts(old, after.drill);
     let is_reached = |id: &str, scenario: &Scenario, event: &Event<'v>| {
         reach.contains(id, old_events.get(scenario).unwrap_or(event), event)
@@ -177,54 +194,114 @@ pub(super) fn compare<'v>(
         Scenario::NodeFails(_) => true,
         _ if options.only_failover.is_some() => false,
         Scenario::ResourceFails { resource, .. } => is_reached(resource, scenario, event),
-        // Otherwise these two differ only where the plain failure does.
+        // Otherwise it differs only where the plain failure does.
         Scenario::ResourceKeepsFailing(id) => changes_threshold && is_reached(id, scenario, event),
-        Scenario::StartFailsOnce(id) => changes_timeout && is_reached(id, scenario, event),
         Scenario::HypervisorFails(host) => hosts.contains(&host.as_str()),
-        Scenario::NodeReturns(_) | Scenario::ColdStart | Scenario::StopFails(_) => true,
+        Scenario::NodeReturns(_)
+        | Scenario::ColdStart
+        | Scenario::FailsOnce { .. }
+        | Scenario::StartFailsOnce(_)
+        | Scenario::StopFails(_) => true,
     });
 
     let mut pairs = Vec::new();
-    for (scenario, old_event) in old_events {
-        if let Some(new_event) = new_events.remove(&scenario) {
-            let events =
-                recovery::for_each_monitor([before.drill, after.drill], [old_event, new_event]);
-            pairs.extend(events.into_iter().map(|events| (scenario.clone(), events)));
-        }
+    for (scenario, new_event) in new_events {
+        let old_event = match (old_events.remove(&scenario), &scenario) {
+            (Some(event), _) => event,
+            // Without live migration, none could fail.
+            (
+                None,
+                Scenario::FailsOnce {
+                    operation: FailingOperation::MigrateTo | FailingOperation::MigrateFrom,
+                    ..
+                },
+            ) => Event::Now,
+            (None, _) => continue,
+        };
+        let events =
+            recovery::for_each_monitor([before.drill, after.drill], [old_event, new_event]);
+        pairs.extend(events.into_iter().map(|events| (scenario.clone(), events)));
     }
 
+    let comparison = Comparison {
+        sides: [&before, &after],
+        locations: [&was, &is],
+        expected: &expected,
+    };
     let mut found = Vec::new();
     let mut unknown = None;
-    for (scenario, [old_event, new_event]) in pairs {
+    for (scenario, events) in pairs {
+        match comparison.changed_outcomes(&scenario, &events) {
+            Ok(outcomes) => found.extend(outcomes),
+            Err(reason) => unknown = unknown.or(Some(reason)),
+        }
+    }
+    if options.only_failover.is_none() {
+        found.extend(blocked_stops(&before, &after, &expected));
+    }
+    Failures {
+        changed: without_repetitions(found),
+        unknown,
+    }
+}
+
+/// The old and the new configuration, each with its locations before any event.
+struct Comparison<'s, 'd, 'v, 'c> {
+    sides: [&'s Side<'d, 'v, 'c>; 2],
+    locations: [&'s Locations<'v>; 2],
+    expected: &'s Expected<'v>,
+}
+
+impl<'v> Comparison<'_, '_, 'v, '_> {
+    /// Simulates the old and the new event of a scenario, and returns the harms that only one of them has.
+    fn changed_outcomes(
+        &self,
+        scenario: &Scenario,
+        [old_event, new_event]: &[Event<'v>; 2],
+    ) -> Result<Vec<EventChange>, NotPredicted> {
+        let Self {
+            sides: [before, after],
+            locations: [was, is],
+            expected,
+        } = *self;
+        let mut found = Vec::new();
         let (old_result, new_result) = match (
-            before.result(&old_event, &expected),
-            after.result(&new_event, &expected),
+            before.result(old_event, expected),
+            after.result(new_event, expected),
         ) {
             (Ok(old), Ok(new)) => (old, new),
             // A result without harm cannot be worse.
-            (Err(_), Ok((_, harms))) if harms.is_empty() => continue,
-            (_, Err(reason)) | (Err(reason), _) => {
-                unknown.get_or_insert(reason);
-                continue;
-            }
+            (Err(_), Ok((_, harms))) if harms.is_empty() => return Ok(found),
+            (_, Err(reason)) | (Err(reason), _) => return Err(reason),
         };
         if old_result.1 == new_result.1 {
-            continue;
+            return Ok(found);
         }
 
         // The outcome can depend on the promotion scores that agents set. Report only what is true for all of them.
-        let old_harms = before.possible_harms(&old_event, &expected);
-        let new_harms = after.possible_harms(&new_event, &expected);
+        let old_harms = before.possible_harms(old_event, expected);
+        let new_harms = after.possible_harms(new_event, expected);
         for (is_worse, harms, other_harms, locations @ [.., other]) in [
-            (true, &new_harms, &old_harms, [&is, &was, &old_result.0]),
-            (false, &old_harms, &new_harms, [&was, &is, &new_result.0]),
+            (true, &new_harms, &old_harms, [is, was, &old_result.0]),
+            (false, &old_harms, &new_harms, [was, is, &new_result.0]),
         ] {
             let is_certain = |harm: &&(&str, Harm)| {
                 harms.iter().all(|it| it.contains(*harm))
                     && !other_harms.iter().any(|it| it.contains(*harm))
             };
-
             for (resource, harm) in harms.iter().take(1).flatten().filter(is_certain) {
+                let is_no_difference = match harm {
+                    Harm::RunsNowhere | Harm::NotPromoted => other_harms
+                        .iter()
+                        .any(|harms| self.only_seems_to_run(resource, new_event, harms)),
+                    // With a single node, the choice is between endless restarts and an outage.
+                    Harm::NeverMoves => !other.contains_key(resource),
+                    _ => false,
+                };
+                if is_no_difference {
+                    continue;
+                }
+
                 let nodes = other.get(resource).into_iter().flatten();
                 let needs_promotion = expected.services.get(resource) == Some(&true);
                 let nodes = nodes.filter(|(_, is_promoted)| {
@@ -236,17 +313,25 @@ pub(super) fn compare<'v>(
                     resource: (*resource).to_owned(),
                     harm: harm.clone(),
                     otherwise: nodes.map(|(node, _)| (*node).to_owned()).collect(),
-                    avoidance: Avoidance::new(&scenario, resource, locations),
+                    avoidance: Avoidance::new(scenario, resource, locations),
                 });
             }
         }
+        Ok(found)
     }
-    if options.only_failover.is_none() {
-        found.extend(blocked_stops(&before, &after, &expected));
-    }
-    Failures {
-        changed: without_repetitions(found),
-        unknown,
+
+    /// Returns whether a resource runs after an event with these harms only because the simulation stops short: it is left as it
+    /// is, or its guest node is fenced, which clears a failure whose cause would last.
+    fn only_seems_to_run(&self, id: &'v str, event: &Event<'v>, harms: &Harms<'v>) -> bool {
+        let is_in_fenced_guest = match *event {
+            Event::ResourceFails { node, .. } | Event::MonitorFails { node, .. } => {
+                let known = self.sides[1].drill.cluster.node(node);
+                known.is_some_and(|it| it.kind == NodeKind::Guest)
+                    && harms.contains(&(node, Harm::Fenced))
+            }
+            _ => false,
+        };
+        is_in_fenced_guest || harms.contains(&(id, Harm::NotRecovered))
     }
 }
 
@@ -293,7 +378,7 @@ fn comparable_hosts<'v>(old: &'v Cluster<'_>, new: &Drill<'_, '_>) -> Vec<&'v st
 }
 
 /// Removes the outcomes of a failed remote connection or hypervisor that the failure of a node has too, and those that several
-/// monitors share.
+/// operations of a resource share.
 fn without_repetitions(mut found: Vec<EventChange>) -> Vec<EventChange> {
     let key = |node: &str, change: &EventChange| {
         (
@@ -305,6 +390,7 @@ fn without_repetitions(mut found: Vec<EventChange>) -> Vec<EventChange> {
     let mut of_nodes = BTreeSet::new();
     let mut of_any_node = BTreeSet::new();
     let mut of_monitors = BTreeSet::new();
+    let mut of_resources = BTreeSet::new();
     // The failures of nodes come first.
     found.retain(|change| match &change.scenario {
         Scenario::NodeFails(node) => {
@@ -318,8 +404,12 @@ fn without_repetitions(mut found: Vec<EventChange>) -> Vec<EventChange> {
         }
         Scenario::ResourceFails { resource, .. } => {
             let key = key(resource, change);
+            of_resources.insert((change.is_worse, key.clone()));
             !of_nodes.contains(&key)
                 && of_monitors.insert((change.scenario.clone(), change.is_worse, key))
+        }
+        Scenario::FailsOnce { resource, .. } | Scenario::StartFailsOnce(resource) => {
+            of_resources.insert((change.is_worse, key(resource, change)))
         }
         Scenario::HypervisorFails(_) => !of_any_node.contains(&(
             change.is_worse,
@@ -338,7 +428,8 @@ impl<'v> Side<'_, 'v, '_> {
         self.renames.get(id).copied().unwrap_or(id)
     }
 
-    fn events(&self) -> BTreeMap<Scenario, Event<'v>> {
+    /// Returns the events of the drill. Only the primitives `with_new_recovery` also fail once in each operation.
+    fn events(&self, with_new_recovery: &BTreeSet<&str>) -> BTreeMap<Scenario, Event<'v>> {
         let mut events = Vec::new();
         for event in self.drill.events() {
             let scenario = match event {
@@ -352,24 +443,17 @@ impl<'v> Side<'_, 'v, '_> {
                     node,
                 } => {
                     let id = self.new_id(resource).to_owned();
-                    events.extend([
-                        (
-                            Scenario::ResourceKeepsFailing(id.clone()),
-                            Event::ResourceKeepsFailing {
-                                resource,
-                                instance,
-                                node,
-                            },
-                        ),
-                        (
-                            Scenario::StartFailsOnce(id.clone()),
-                            Event::StartFailsOnce {
-                                resource,
-                                instance,
-                                node,
-                            },
-                        ),
-                    ]);
+                    events.push((
+                        Scenario::ResourceKeepsFailing(id.clone()),
+                        Event::ResourceKeepsFailing {
+                            resource,
+                            instance,
+                            node,
+                        },
+                    ));
+                    if with_new_recovery.contains(&*id) {
+                        events.extend(self.single_failures(&event, (resource, instance, node)));
+                    }
                     Scenario::ResourceFails {
                         resource: id,
                         node: self.drill.is_cloned(resource).then(|| node.to_owned()),
@@ -386,6 +470,41 @@ impl<'v> Side<'_, 'v, '_> {
             .into_iter()
             .map(|node| (Scenario::NodeFails(node.to_owned()), Event::NodeFails(node)));
         events.into_iter().chain(remotes).collect()
+    }
+
+    /// Returns the events in which one operation fails once, for the instance that fails in `event`.
+    fn single_failures(
+        &self,
+        event: &Event<'v>,
+        (resource, instance, node): (&'v str, Option<u32>, &'v str),
+    ) -> Vec<(Scenario, Event<'v>)> {
+        let id = self.new_id(resource);
+        let start = Event::StartFailsOnce {
+            resource,
+            instance,
+            node,
+        };
+        let mut events = vec![(Scenario::StartFailsOnce(id.to_owned()), start)];
+        for operation in self.drill.failing_operations(event) {
+            // The promoted instance can be on another node in each configuration.
+            let has_node = operation == FailingOperation::Monitor && self.drill.is_cloned(resource);
+            let scenario = Scenario::FailsOnce {
+                resource: id.to_owned(),
+                operation,
+                node: has_node.then(|| node.to_owned()),
+            };
+            events.push((
+                scenario,
+                Event::FailsOnce {
+                    resource,
+                    instance,
+                    node,
+                    operation,
+                    interval: None,
+                },
+            ));
+        }
+        events
     }
 
     fn locations(&self, placement: &Placement<'v>) -> Locations<'v> {
@@ -472,7 +591,14 @@ impl<'v> Side<'_, 'v, '_> {
             Event::ResourceKeepsFailing { .. } => {
                 harms.retain(|(_, harm)| *harm == Harm::NeverMoves);
             }
-            Event::StartFailsOnce { .. } => harms.retain(|(_, harm)| *harm == Harm::RunsNowhere),
+            Event::FailsOnce { .. } | Event::StartFailsOnce { .. } => {
+                harms.retain(|(_, harm)| {
+                    !matches!(
+                        harm,
+                        Harm::Interrupted | Harm::MovesBack | Harm::Separated(_)
+                    )
+                });
+            }
             // The simulation assumes that fencing works.
             Event::HypervisorFails(host) => {
                 for guest in self.drill.lost_guests(host) {

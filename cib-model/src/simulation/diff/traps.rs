@@ -4,7 +4,7 @@ use super::causes::is_in_digest;
 use super::{ActionKind, Change, ChangeKind, Effects, ObjectKind};
 use crate::cluster::management::{Management, ManagementSwitch, management};
 use crate::cluster::quorum::cannot_join;
-use crate::cluster::{Cluster, ResolvedPrimitive};
+use crate::cluster::{Cluster, NodeKind, ResolvedPrimitive};
 
 /// The kind of a [`Trap`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -127,6 +127,8 @@ fn of_fenced_node(node: &str, reason: &str, new: &Cluster<'_>, changes: &[Change
         .or_else(|| find(&|_| true))?;
     let help = if cannot_join(new, node) {
         format!("first remove `{node}`, which is not in corosync.conf")
+    } else if new.node(node).is_some_and(|it| it.kind == NodeKind::Guest) {
+        format!("first clean up the failures on `{node}`")
     } else if primitive(new, node).is_some() {
         format!("first start `pacemaker_remote` on `{node}`, and clean up its connection")
     } else {

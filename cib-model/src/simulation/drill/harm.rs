@@ -127,13 +127,14 @@ impl<'v> Judge<'_, 'v, '_> {
             let node = &self.model.nodes[*at];
             let harm = Harm::new(HarmKind::NodeFenced, node.name);
             match failure {
-                _ if node.container.is_some() => None,
                 Some((unit, ..)) if node.connection == Some(unit) => None,
                 Some((_, running, reaction))
                     if reaction.recovery == Recovery::Fence && running.node == *at =>
                 {
                     Some(harm.by_on_fail(reaction))
                 }
+                // Otherwise a guest only goes down with its machine.
+                _ if node.container.is_some() => None,
                 _ => (*cause == FencingCause::ConnectionLost).then_some(harm),
             }
         });
@@ -169,6 +170,7 @@ impl<'v> Judge<'_, 'v, '_> {
             }
             (Recovery::Restart, Event::StartFailsOnce { .. }) => (is_lasting && after.is_empty())
                 .then(|| self.drill.by_setting(cleanup, unit.id, "failure-timeout")),
+            (Recovery::Restart, Event::FailsOnce { .. }) => None,
             (Recovery::Restart, _)
                 if !reaction.bans(unit) && after.iter().any(|it| it.0 == machine) =>
             {

@@ -4,6 +4,7 @@
 
 mod intent;
 mod nodes;
+mod pending;
 mod working;
 
 use std::collections::{BTreeMap, BTreeSet};

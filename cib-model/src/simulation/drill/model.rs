@@ -21,6 +21,7 @@ use std::collections::{BTreeMap, BTreeSet};
 pub(super) use bundles::{ModelBundle, ModelReplica};
 pub(super) use inheritance::Side;
 pub(super) use recovery::{MultipleActive, RecoveryOptions, Requirement};
+pub(in crate::simulation) use rules::records_failures;
 pub(super) use tickets::is_granted;
 
 use super::index::{NodeId, PerNode, PerUnit, UnitId};

@@ -1,7 +1,7 @@
 //! Determines how the cluster recovers a failed resource, from the `on-fail` of its operations.
 
 use super::model::Unit;
-use super::outcome::{Event, InstanceRole, NotKnown};
+use super::outcome::{Event, FailingOperation, InstanceRole, NotKnown};
 use crate::cib::Operation;
 use crate::cluster::{Cluster, OnFail, ResolvedPrimitive};
 use crate::text::Span;
@@ -63,6 +63,12 @@ impl Reaction {
             {
                 first_failure.fail_count
             }
+            // The controller does not count a failed migration.
+            Event::FailsOnce {
+                operation: FailingOperation::MigrateTo | FailingOperation::MigrateFrom,
+                ..
+            } => Score::ZERO,
+            Event::FailsOnce { .. } => first_failure.fail_count,
             _ => Score::INFINITY,
         };
         let default = Self {
@@ -76,8 +82,21 @@ impl Reaction {
             return Ok(default);
         };
 
+        if let Event::FailsOnce { operation, .. } = *event
+            && operation != FailingOperation::Monitor
+        {
+            return default.after_action(
+                cluster,
+                primitive,
+                operation.action(),
+                !default.bans(unit),
+            );
+        }
         if !matches!(event, Event::StartFailsOnce { .. }) {
-            let only_monitors_fail = matches!(event, Event::ResourceKeepsFailing { .. });
+            let only_monitors_fail = matches!(
+                event,
+                Event::ResourceKeepsFailing { .. } | Event::FailsOnce { .. }
+            );
             // A banned instance is neither restarted on its node nor merely demoted.
             let is_banned = if only_monitors_fail {
                 default
@@ -98,9 +117,7 @@ impl Reaction {
                 });
             }
         }
-        let operations = cluster.operations(primitive);
-        let start = operations.iter().find(|it| it.action() == "start");
-        match default.after(cluster, primitive, start.copied(), false)? {
+        match default.after_action(cluster, primitive, "start", false)? {
             Self {
                 recovery: Recovery::Stay,
                 span,
@@ -130,7 +147,11 @@ impl Reaction {
         is_banned: bool,
     ) -> Result<Self, NotKnown<'v>> {
         let mut monitors = monitors(cluster, primitive, role);
-        if let Event::MonitorFails { interval, .. } = event
+        if let Event::MonitorFails { interval, .. }
+        | Event::FailsOnce {
+            interval: Some(interval),
+            ..
+        } = event
             && let Some(&named) = monitors
                 .iter()
                 .find(|monitor| interval_of(monitor) == Some(*interval))
@@ -140,11 +161,11 @@ impl Reaction {
 
         let mut monitors = monitors.into_iter();
         let may_demote = role == InstanceRole::Promoted && !is_banned;
-        let first = self.after(cluster, primitive, monitors.next(), may_demote)?;
+        let first = self.after(cluster, primitive, ("monitor", monitors.next()), may_demote)?;
 
         for monitor in monitors {
             if self
-                .after(cluster, primitive, Some(monitor), may_demote)?
+                .after(cluster, primitive, ("monitor", Some(monitor)), may_demote)?
                 .recovery
                 != first.recovery
             {
@@ -155,16 +176,28 @@ impl Reaction {
         Ok(first)
     }
 
-    /// Applies the `on-fail` of a monitor or a start. Without an operation, only the defaults apply.
+    /// Applies the `on-fail` of an action that does not recur.
+    fn after_action<'v>(
+        self,
+        cluster: &'v Cluster<'_>,
+        primitive: &'v ResolvedPrimitive<'_>,
+        action: &str,
+        may_demote: bool,
+    ) -> Result<Self, NotKnown<'v>> {
+        let mut operations = cluster.operations(primitive).into_iter();
+        let operation = operations.find(|it| it.action() == action);
+        self.after(cluster, primitive, (action, operation), may_demote)
+    }
+
+    /// Applies the `on-fail` of an action. Without an operation, only the defaults apply.
     fn after<'v>(
         mut self,
         cluster: &'v Cluster<'_>,
         primitive: &'v ResolvedPrimitive<'_>,
-        operation: Option<&'v Operation<'_>>,
+        (action, operation): (&str, Option<&'v Operation<'_>>),
         may_demote: bool,
     ) -> Result<Self, NotKnown<'v>> {
-        let task = operation.map_or("start", Operation::action);
-        let on_fail = cluster.on_fail(Some(primitive), operation, task);
+        let on_fail = cluster.on_fail(Some(primitive), operation, action);
         let on_fail = on_fail.map_err(|span| depends_on_rule(Some(primitive), span))?;
         self.is_ignored = on_fail == Some(OnFail::Ignore);
         self.recovery = match on_fail {

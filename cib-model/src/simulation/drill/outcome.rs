@@ -67,6 +67,48 @@ pub enum Event<'v> {
         /// The interval of the monitor. If the resource has no such monitor, any of them can find the failure.
         interval: Duration,
     },
+    /// One operation of a resource fails, and the cause then goes away. The failure has not expired yet.
+    FailsOnce {
+        /// The id of the primitive.
+        resource: &'v str,
+        /// The instance number, for a globally unique clone, or the replica number in a bundle.
+        instance: Option<u32>,
+        /// The node on which the operation fails.
+        node: &'v str,
+        /// The operation that fails.
+        operation: FailingOperation,
+        /// The interval of the monitor that fails, if it is a certain one.
+        interval: Option<Duration>,
+    },
+}
+
+/// The operation in [`Event::FailsOnce`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
+#[non_exhaustive]
+pub enum FailingOperation {
+    /// A monitor.
+    Monitor,
+    /// The promotion of the instance that is promoted now.
+    Promote,
+    /// Its demotion.
+    Demote,
+    /// The part of a live migration that runs on the source node.
+    MigrateTo,
+    /// The part of a live migration that runs on the target node.
+    MigrateFrom,
+}
+
+impl FailingOperation {
+    /// Returns the name of the action, such as `migrate_to`.
+    pub fn action(self) -> &'static str {
+        match self {
+            Self::Monitor => "monitor",
+            Self::Promote => "promote",
+            Self::Demote => "demote",
+            Self::MigrateTo => "migrate_to",
+            Self::MigrateFrom => "migrate_from",
+        }
+    }
 }
 
 impl<'v> Event<'v> {
@@ -93,7 +135,38 @@ impl<'v> Event<'v> {
                 instance,
                 node,
                 ..
+            }
+            | Self::FailsOnce {
+                resource,
+                instance,
+                node,
+                ..
             } => Some((resource, instance, node)),
+            _ => None,
+        }
+    }
+
+    /// Returns the same failure of a resource, but found by the monitor with this interval. Returns `None` if no monitor
+    /// fails in this event.
+    pub(crate) fn found_by_monitor(&self, interval: Duration) -> Option<Self> {
+        let (resource, instance, node) = self.failing_resource()?;
+        match *self {
+            Self::ResourceFails { .. } => Some(Self::MonitorFails {
+                resource,
+                instance,
+                node,
+                interval,
+            }),
+            Self::FailsOnce {
+                operation: operation @ FailingOperation::Monitor,
+                ..
+            } => Some(Self::FailsOnce {
+                resource,
+                instance,
+                node,
+                operation,
+                interval: Some(interval),
+            }),
             _ => None,
         }
     }

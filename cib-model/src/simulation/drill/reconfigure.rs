@@ -1,15 +1,18 @@
 //! Simulates what a running cluster does when its configuration is replaced.
 //!
-//! The cluster first settles with the old configuration. Its state is then carried over to the new one (`transfer`), instances whose
-//! definition has changed are marked (`definitions`, `unfencing`), and the scheduler runs until nothing is left to do (`steps`).
+//! The cluster first settles with the old configuration. Its state is then carried over to the new one (`transfer`), its history is
+//! read again (`reinterpret`), instances whose definition has changed are marked (`definitions`, `unfencing`), and the scheduler runs until nothing is left to do (`steps`).
 
 pub(crate) mod checkpoint;
 mod nodes;
+mod reinterpret;
 mod sequence;
 mod transfer;
 mod unfencing;
 
 use std::collections::BTreeSet;
+
+use reinterpret::Reading;
 
 use super::definitions::{Definitions, Difference};
 use super::index::{NodeId, UnitId};
@@ -119,6 +122,19 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
         history::apply_changed_scores(model, [previous.cluster, new], &mut state);
         let mut definitions = Definitions::new(previous.cluster, new);
         if self.is_from_status {
+            if let (Ok(Some(old)), Ok(Some(recorded))) = (
+                previous.recorded_state(old_model),
+                after.recorded_state(model),
+            ) {
+                let readings = [
+                    Reading {
+                        model: old_model,
+                        recorded: old,
+                    },
+                    Reading { model, recorded },
+                ];
+                reinterpret::apply(readings, &self.cleared, &mut state);
+            }
             history::read_lasting_failures(model, new, &mut state)?;
             state.no_quorum =
                 history::quorum_policy_after_change(model, [self.before.cluster, new]);
@@ -175,7 +191,7 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
 
         self.mark_redefined(model, &mut state, &mut definitions)?;
         self.unfenced.clear();
-        self.fencing_reasons = self.fence_by_status(model, new, &mut state);
+        self.fencing_reasons = self.fence_by_status(&after, model, &mut state);
         // With fencing enabled and no fence device, Pacemaker only stops orphans.
         if !model.starts_disabled {
             self.unfenced = unfencing::apply(model, &mut state, &mut definitions, &mut steps)?;
@@ -204,18 +220,18 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
         Ok(())
     }
 
-    /// Marks and returns the cluster nodes whose recorded state requires fencing only with the new configuration.
+    /// Marks and returns the nodes whose recorded state requires fencing only with the new configuration.
     fn fence_by_status(
         &mut self,
+        drill: &Drill<'v, 'c>,
         model: &Model<'v>,
-        cluster: &'v Cluster<'c>,
         state: &mut ClusterState,
     ) -> Vec<(&'v str, FencingReason<'v>)> {
         let mut fenced = Vec::new();
-        // If all online nodes are fenced, `from_status` would take the cluster to be down already.
+        // If all online nodes are fenced, `recorded_state` would take the cluster to be down already.
         let recorded = match state.no_quorum {
-            Some(NoQuorumPolicy::Fence) => history::read(model, cluster, state.no_quorum),
-            _ => history::from_status(model, cluster),
+            Some(NoQuorumPolicy::Fence) => history::read(model, drill.cluster, state.no_quorum),
+            _ => drill.recorded_state(model).map(Option::<&_>::cloned),
         };
         let Ok(Some(recorded)) = recorded else {
             return fenced;
@@ -224,7 +240,8 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
             let name = model.nodes[node].name;
             let is_cleared = matches!(cause, FencingCause::OperationFailed { .. })
                 && self.cleared.iter().any(|(_, at)| *at == name);
-            if model.nodes[node].connection.is_none()
+            // The simulation finds by itself that a guest goes down with its host.
+            if !matches!(cause, FencingCause::HostFenced(_))
                 && !is_cleared
                 && self.already_fenced.insert(name)
             {

@@ -248,7 +248,8 @@ impl Actions<'_, '_> {
                 }
 
                 if self.is_runnable(order.then_action, leaf)
-                    && !self.is_ordering_satisfied(order, leaf)
+                    && (!self.is_ordering_satisfied(order, leaf)
+                        || self.waits_for_own_guest(order, leaf))
                 {
                     changed = true;
                     self.blockers.entry(leaf).or_insert(Blocker::Ordering(at));
@@ -334,6 +335,24 @@ impl Actions<'_, '_> {
             _ => true,
         };
         is_free || !self.model.is_interleaved(order.then) || self.host(first) == self.host(then)
+    }
+
+    /// Returns whether the virtual machine `then` must wait for a start on its own guest node, so that neither can start.
+    fn waits_for_own_guest(&self, order: &ModelOrdering<'_>, then: UnitId) -> bool {
+        if self.model.containment.is_empty()
+            || self.state.running[then].is_some()
+            || !self.propagates_restarts(order)
+        {
+            return false;
+        }
+        let starts = order
+            .first
+            .iter()
+            .filter(|(_, action)| *action == OrderAction::Start);
+        let mut nodes = starts
+            .flat_map(|(unit, _)| self.model.leaves(*unit))
+            .filter_map(|leaf| self.nodes[*leaf]);
+        nodes.any(|node| self.model.nodes[node].container == Some(then))
     }
 
     /// Returns the node assigned to an instance or, in a bundle, to its container.

@@ -11,6 +11,7 @@ const ROWS: &[(&str, &[Kind])] = &[
     ),
     ("leaves a node", &[Kind::FencingLost, Kind::NodeAtRisk]),
     ("[takes a service down]", &[Kind::Outage]),
+    ("adds a service that [no node", &[Kind::NeverStarts]),
     ("gives a node", &[Kind::MachineOfAnotherNode]),
     ("adds a standby", &[Kind::StateError, Kind::StateWarning]),
     (
@@ -22,6 +23,7 @@ const ROWS: &[(&str, &[Kind])] = &[
             Kind::QuorumLost,
         ],
     ),
+    ("takes away [what", &[Kind::DependencyLost]),
     (
         "ends the recovery",
         &[
@@ -50,11 +52,16 @@ const ROWS: &[(&str, &[Kind])] = &[
         &[Kind::ClusterRestart],
     ),
     ("is made on a side", &[Kind::NoQuorum]),
+    ("adds a service that does not", &[Kind::StartsLater]),
     ("lets a service move back", &[Kind::MinorFailure]),
     ("restarts or moves a service", &[Kind::Disruption]),
     ("only starts, restarts or moves fence devices", &[]),
     ("makes a check impossible", &[]),
     ("deletes a cluster", &[]),
+    (
+        "changes a setting that is [not",
+        &[Kind::FailuresUnpredicted],
+    ),
     ("has actions that", &[Kind::Unpredicted, Kind::NeverRun]),
     ("has input that cannot be read", &[]),
 ];

@@ -37,12 +37,16 @@ const IGNORES_MISSING_SCORES: Version = Version::new(3, 0, 0);
 /// The maximum number of resource-set attributes in one rule. Every combination is evaluated, and real rules use fewer.
 const MAX_SETTERS_PER_RULE: usize = 4;
 
+/// Returns whether a node attribute is a fail count, or the time of the last failure.
+pub(in crate::simulation) fn records_failures(name: &str) -> bool {
+    name.starts_with("fail-count-") || name.starts_with("last-failure-")
+}
+
 /// Returns whether a transient attribute records a passing state, such as a fail count, rather than a property of the
 /// node.
 fn is_volatile_attribute(name: &str) -> bool {
-    ["master-", "fail-count-", "last-failure-"]
-        .iter()
-        .any(|it| name.starts_with(it))
+    name.starts_with("master-")
+        || records_failures(name)
         || matches!(
             name,
             "shutdown" | "standby" | "terminate" | "probe_complete" | "#node-unfenced"
@@ -176,6 +180,13 @@ impl<'v, 'c> RuleEvaluator<'v, 'c> {
             }
             "#ra-version" | "#digests-all" => {
                 return Err(NotKnown::new(format!("a rule asks for `{name}`")));
+            }
+            // Until a failure occurs, the attribute is known to be undefined.
+            _ if records_failures(name) && self.cluster.is_transient_somewhere(name) => {
+                let reason = format!(
+                    "a rule asks for `{name}`, which changes with each failure and cleanup"
+                );
+                return Err(NotKnown::new(reason));
             }
             _ => {}
         }

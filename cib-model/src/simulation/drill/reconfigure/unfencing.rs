@@ -34,11 +34,16 @@ pub(super) fn apply<'v>(
     }
 
     if model.fencing_enabled
-        && definitions.old.fencing_enabled() == Some(false)
         && let Some(device) = first_unfencing_device(cluster)
     {
-        for node in never_unfenced_nodes(model, state, cluster) {
-            devices[node].get_or_insert(device);
+        if definitions.old.fencing_enabled() == Some(false) {
+            for node in never_unfenced_nodes(model, state, cluster) {
+                devices[node].get_or_insert(device);
+            }
+        } else if devices.iter().all(Option::is_none) && !definitions.old.unfences_nodes() {
+            return Err(NotKnown::new(
+                "the change switches on unfencing, which can restart every resource",
+            ));
         }
     }
 

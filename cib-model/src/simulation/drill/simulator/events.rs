@@ -199,6 +199,7 @@ impl<'v> Drill<'v, '_> {
             Event::ResourceFails { resource, node, .. }
             | Event::ResourceKeepsFailing { resource, node, .. }
             | Event::MonitorFails { resource, node, .. }
+            | Event::FailsOnce { resource, node, .. }
             | Event::StartFailsOnce { resource, node, .. } => {
                 let node = node_index(model, node)?;
                 let Some(((unit, _), reaction)) =

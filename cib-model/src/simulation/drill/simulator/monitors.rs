@@ -1,8 +1,8 @@
-//! Tells what the monitors of a failing resource mean for its recovery.
+//! Tells which operations of a resource can fail, and what they mean for its recovery.
 
 use super::Drill;
 use crate::simulation::drill::on_fail::{Recovery, interval_of, monitors};
-use crate::simulation::drill::outcome::Event;
+use crate::simulation::drill::outcome::{Event, FailingOperation, InstanceRole};
 use crate::value::Duration;
 
 impl<'v> Drill<'v, '_> {
@@ -17,6 +17,23 @@ impl<'v> Drill<'v, '_> {
             return false;
         };
         reaction.recovery == Recovery::Block || reaction.is_ignored
+    }
+
+    /// Returns the operations that can fail for the instance in `event`, apart from its start and its stop.
+    pub(crate) fn failing_operations(&self, event: &Event<'v>) -> Vec<FailingOperation> {
+        let mut operations = Vec::new();
+        let (Ok(model), Some((unit, running))) = (&self.model, self.failing_instance(event)) else {
+            return operations;
+        };
+        if !self.monitor_intervals(event).is_empty() {
+            operations.push(FailingOperation::Monitor);
+        }
+        if running.role == InstanceRole::Promoted {
+            operations.extend([FailingOperation::Promote, FailingOperation::Demote]);
+        } else if model.units[unit].allow_migrate {
+            operations.extend([FailingOperation::MigrateTo, FailingOperation::MigrateFrom]);
+        }
+        operations
     }
 
     /// Returns the intervals of the monitors that watch the instance that fails in `event`.

@@ -26,7 +26,7 @@ pub(in crate::simulation::drill) enum FencingCause {
 
 impl FencingCause {
     /// Returns whether the node is out of reach, rather than online until it is fenced.
-    pub(super) fn is_lost(self) -> bool {
+    pub(in crate::simulation::drill) fn is_lost(self) -> bool {
         matches!(
             self,
             Self::Unclean(UncleanReason::Gone | UncleanReason::Unseen | UncleanReason::LeftRunning)

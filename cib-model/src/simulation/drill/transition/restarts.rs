@@ -44,7 +44,7 @@ impl Actions<'_, '_> {
     }
 
     /// Returns whether an ordering restarts its second resource. One that any of several starts satisfies does not.
-    fn propagates_restarts(&self, order: &ModelOrdering<'_>) -> bool {
+    pub(super) fn propagates_restarts(&self, order: &ModelOrdering<'_>) -> bool {
         let needs_some = |(unit, _): &(UnitId, OrderAction)| match self.model.units[*unit].kind {
             UnitKind::Clone { clone_min, .. } => clone_min > 0 || order.any_instance_suffices,
             _ => false,
@@ -144,9 +144,10 @@ impl Actions<'_, '_> {
 
                     let first = order.first.iter().find_map(|(unit, action)| {
                         let mut first = self.model.leaves(*unit).iter().copied();
-                        // To what is no clone, only the instance on its own node matters.
-                        let is_near_only =
-                            self.model.is_clone(*unit) && !self.model.is_clone(order.then);
+                        // To what is no clone, only the instance on its own node matters. Any replica of a bundle does.
+                        let is_near_only = self.model.is_clone(*unit)
+                            && self.model.bundle(*unit).is_none()
+                            && !self.model.is_clone(order.then);
                         let is_new = |candidate: UnitId| match action {
                             OrderAction::Promote => is_newly_promoted(candidate),
                             _ => is_new(candidate),

@@ -82,6 +82,7 @@ impl<'v, 'c> Drill<'v, 'c> {
         if let Event::ResourceFails { node, .. }
         | Event::ResourceKeepsFailing { node, .. }
         | Event::MonitorFails { node, .. }
+        | Event::FailsOnce { node, .. }
         | Event::StartFailsOnce { node, .. } = &mut event
         {
             *node = new_node;

@@ -85,19 +85,6 @@ pub(in crate::simulation::drill) fn apply_changed_targets(
 
 /// Records the missing score of each running instance that has none.
 fn record_other_instances(model: &Model<'_>, state: &mut ClusterState, instances: &[UnitId]) {
-    let has_evidence = instances
-        .iter()
-        .flat_map(|instance| model.leaves(*instance))
-        .any(|leaf| {
-            state.promotion.range(on_any_node(*leaf)).next().is_some()
-                || state.running[*leaf]
-                    .is_some_and(|running| running.role == InstanceRole::Promoted)
-        });
-    // A clone that has just started has no scores yet.
-    if !has_evidence {
-        return;
-    }
-
     for instance in instances {
         let first = model
             .leaves(*instance)
