@@ -16,6 +16,7 @@ mod management;
 pub(crate) mod prepared;
 mod releases;
 mod scores;
+mod settings;
 mod simulation;
 mod transition;
 mod verdicts;

@@ -20,6 +20,10 @@ use super::transition::{self, Action};
 /// A generous limit on the transitions that the slowest cluster needs.
 const MAX_TRANSITIONS: usize = 25;
 
+/// After so many transitions in a row that move nothing, the cluster counts as idle. `crm_simulate` does not record every action, such as
+/// the end of a monitor, and so repeats it.
+const QUIET_TRANSITIONS: usize = 4;
+
 /// A placed instance: the primitive, the instance number, the node and the role.
 pub(super) type Entry = (String, Option<u32>, Option<String>, InstanceRole);
 
@@ -173,6 +177,29 @@ impl Simulation {
         }
     }
 
+    /// Returns the placement after the started CIB has been edited, as by recording a failure.
+    pub(super) fn after_edit(
+        &self,
+        edit: impl FnOnce(&str) -> Option<String>,
+    ) -> Option<Vec<Entry>> {
+        self.actions.take();
+        let text = fs::read_to_string(self.file("started")).ok()?;
+        fs::write(self.file("now"), edit(&text)?).ok()?;
+        self.settle("now", "now", &[])
+    }
+
+    /// Returns the actions of the last event, or else of the start.
+    pub(super) fn last_actions(&self) -> Vec<Action> {
+        self.actions.borrow().clone()
+    }
+
+    /// Returns the CIB after the last event, or else after the start.
+    pub(super) fn cib(&self) -> Option<String> {
+        fs::read_to_string(self.file("now"))
+            .or_else(|_| fs::read_to_string(self.file("started")))
+            .ok()
+    }
+
     fn monitor_failure_option(&self, resource: &str, name: &str, node: &str) -> String {
         let mut running = self.started.iter();
         let fails = running.find(|it| it.0 == resource && it.2.as_deref() == Some(node));
@@ -236,11 +263,17 @@ impl Simulation {
 
     /// Runs transitions until the cluster is idle. Only the first gets `arguments`.
     fn settle(&self, source: &str, target: &str, arguments: &[String]) -> Option<Vec<Entry>> {
-        let (mut source, mut arguments) = (source, arguments);
+        let (mut source, mut arguments, mut quiet) = (source, arguments, 0);
         for _ in 0..MAX_TRANSITIONS {
+            let earlier = self.actions.borrow().len();
             let (placement, has_acted) = self.transition(source, target, arguments)?;
             let has_changed = self.write_agent_attributes(target, &placement)?;
-            if !has_acted && !has_changed {
+            quiet = if self.actions.borrow().len() == earlier {
+                quiet + 1
+            } else {
+                0
+            };
+            if (!has_acted && !has_changed) || quiet == QUIET_TRANSITIONS {
                 return Some(placement);
             }
             (source, arguments) = (target, &[]);
