@@ -15,13 +15,16 @@ pub(super) fn is_word_char(c: char) -> bool {
 pub(super) fn assigned_value_start(text: &str) -> Option<usize> {
     text.match_indices('=')
         .find_map(|(at, _)| {
-            let name = text[..at].trim_end();
-            let name = name.rsplit(|c| !is_word_char(c)).next().unwrap_or_default();
+            let (_, name) = split_last_word(text[..at].trim_end());
             facts::is_secret(name).then_some(at + 1)
         })
         .into_iter()
         .chain(password_after_user(text))
         .min()
+}
+
+pub(super) fn split_last_word(text: &str) -> (&str, &str) {
+    text.split_at(text.trim_end_matches(is_word_char).len())
 }
 
 /// Returns the offset of the password in the mount option `user=name%password`.

@@ -24,10 +24,12 @@ pub(super) fn secrets(text: &str) -> Option<Vec<Range<usize>>> {
 pub(super) fn named_secrets(text: &str) -> Vec<Range<usize>> {
     let mut found = Vec::new();
     uri::passwords_in_words(text, 0, &mut found);
-    let mut start = 0;
+    let (mut start, mut previous) = (0, "");
     for line in text.split_inclusive('\n') {
         let mut at = 0;
         let content = line.trim_end();
+        let secret = value_after_split_name(std::mem::replace(&mut previous, content), content);
+        found.extend(secret.map(|secret| start + secret.start..start + secret.end));
         while let Some(secret) = first_secret(&content[at..]) {
             // Mask the rest of a very long line at once, because rescanning it for each secret would be quadratic.
             let end = if content.len() > MAX_LINE_LENGTH {
@@ -44,6 +46,18 @@ pub(super) fn named_secrets(text: &str) -> Vec<Range<usize>> {
         start += line.len();
     }
     merge_ranges(found)
+}
+
+/// Returns the range of the first value in a line, if its secret name begins at the end of the line before: `pass` and `word=hunter2`.
+fn value_after_split_name(previous: &str, line: &str) -> Option<Range<usize>> {
+    let (name, value) = line.split_once('=')?;
+    let end = name.trim_start_matches([' ', '\t', '>']);
+    let (before, start) = keywords::split_last_word(previous.trim_end_matches([' ', '\\']));
+    let is_name =
+        !start.is_empty() && !before.ends_with('=') && end.chars().all(keywords::is_word_char);
+    let secret =
+        leading_value(value).filter(|_| is_name && facts::is_secret(&[start, end].concat()))?;
+    Some(name.len() + 1 + secret.start..name.len() + 1 + secret.end)
 }
 
 /// Appends the ranges of the values in assignments such as `passwd=hunter2`. `offset` is the position of `text` in the

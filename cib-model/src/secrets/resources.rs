@@ -29,15 +29,20 @@ pub(super) fn secrets(text: &str) -> Vec<Range<usize>> {
     let mut found = Vec::new();
     let primitives = resources(text, "primitive");
     for resource in primitives.iter().chain(&templates) {
+        let inherited = || agents_of_templates.get(resource.template).copied();
+        let name = resource.agent.as_ref().or_else(inherited);
         // Fast path: few resources have a value with options.
         let body = &text[resource.body.clone()];
         if body.contains(" -") || body.contains("\"-") || body.contains("'-") {
             let parameters = parameters(text, resource.body.clone());
-            found.extend(separate_options::passwords(text, &parameters));
+            found.extend(separate_options::passwords(
+                text,
+                name.map(String::as_str),
+                &parameters,
+            ));
         }
 
-        let inherited = || agents_of_templates.get(resource.template).copied();
-        let Some(name) = resource.agent.as_ref().or_else(inherited) else {
+        let Some(name) = name else {
             continue;
         };
         if let Some(agent) = agents

@@ -8,7 +8,15 @@ use super::keywords;
 const PROGRAM_WORDS: [&str; 6] = ["bin", "cmd", "command", "daemon", "exe", "program"];
 
 /// Returns the ranges of these passwords among the parameters of one resource, each given by its name and the range of its value.
-pub(super) fn passwords(text: &str, parameters: &[(&str, Range<usize>)]) -> Vec<Range<usize>> {
+pub(super) fn passwords(
+    text: &str,
+    agent: Option<&str>,
+    parameters: &[(&str, Range<usize>)],
+) -> Vec<Range<usize>> {
+    // This agent passes its `extra_options` to `crm_mon`.
+    let of_agent = agent
+        .filter(|agent| agent.ends_with(":ClusterMon"))
+        .map(|_| "crm_mon");
     let mut found = Vec::new();
     for (_, options) in parameters {
         let value = &text[options.clone()];
@@ -18,7 +26,7 @@ pub(super) fn passwords(text: &str, parameters: &[(&str, Range<usize>)]) -> Vec<
         let programs = parameters
             .iter()
             .filter_map(|(name, value)| program(name, &text[value.clone()]));
-        let start = keywords::start_after_option(value, programs);
+        let start = keywords::start_after_option(value, programs.chain(of_agent));
         found.extend(start.map(|start| options.start + start..options.end));
     }
     found

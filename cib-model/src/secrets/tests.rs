@@ -596,3 +596,21 @@ fn masks_further_words_of_password_in_crm_text() {
     let next = "primitive f stonith:fence_ipmilan params password=first op monitor\n";
     assert_masked_as(next, &next.replace("first", "*****"));
 }
+
+#[test]
+fn masks_keys_of_redis_tls_ipmi_and_snmp() {
+    assert_hides_marker(r#"<nvpair name="masterauth" value="MARKER"/>"#);
+    assert_hides_marker(r#"<nvpair name="tls_psk" value="MARKER"/>"#);
+    assert_hides_marker(r#"<nvpair name="command" value="ipmitool -y MARKER power status"/>"#);
+
+    let resource = |agent: &str| {
+        format!(
+            r#"<primitive id="a" class="ocf" provider="pacemaker" type="{agent}"><instance_attributes id="b">
+<nvpair id="c" name="extra_options" value="-S nms -C MARKER"/></instance_attributes></primitive>"#
+        )
+    };
+    assert_hides_marker(&resource("ClusterMon"));
+    assert_masked_as(&resource("ping"), &resource("ping"));
+    let harmless = r#"<nvpair name="psk_file" value="/etc/psk"/>"#;
+    assert_masked_as(harmless, harmless);
+}
