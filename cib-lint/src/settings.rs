@@ -57,8 +57,22 @@ pub struct Settings {
     pub(crate) included: Vec<PathBuf>,
     /// A hash of each check, which is equal for its copies in other files.
     pub(crate) check_hashes: Vec<u64>,
-    /// The file at which `extend` ends, unless that says `extend = false`.
-    pub(crate) file_without_extend: Option<PathBuf>,
+    /// This file, and those that it extends.
+    pub(crate) chain: Vec<ChainedFile>,
+}
+
+/// A settings file that applies, with what it says about the files above it.
+#[derive(Debug)]
+#[cfg_attr(
+    not(feature = "cli"),
+    expect(dead_code, reason = "only the command searches folders")
+)]
+pub(crate) struct ChainedFile {
+    pub(crate) path: PathBuf,
+    /// Whether `extend` names a file. `None` if it is missing.
+    pub(crate) extends: Option<bool>,
+    /// The files that `skip` names.
+    pub(crate) skipped: Vec<PathBuf>,
 }
 
 /// The patterns of `exclude`, and the folder that they are relative to.
@@ -84,7 +98,6 @@ impl Settings {
         let own = SettingsFile::read(path.as_ref())?;
         let bases = own.bases()?;
         let files: Vec<_> = bases.iter().rev().chain([&own]).collect();
-        let last = bases.last().unwrap_or(&own);
 
         let mut standard = Standard::read(&files)?;
         let mut included = std::mem::take(&mut standard.included);
@@ -106,7 +119,7 @@ impl Settings {
             known_cases: Vec::new(),
             included,
             check_hashes: std::mem::take(&mut standard.hashes),
-            file_without_extend: last.keys.extend.is_none().then(|| last.path.clone()),
+            chain: files.iter().rev().map(|file| file.as_chained()).collect(),
         };
 
         for (file, added_checks) in files.iter().zip(standard.checks_by_settings_file()) {

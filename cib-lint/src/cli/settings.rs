@@ -27,7 +27,12 @@ pub(super) fn find_nearest(start: &Path) -> Option<PathBuf> {
     let start = fs::canonicalize(start).ok()?;
     let folders = start.ancestors();
     let mut files = folders.map(|folder| folder.join(NAME));
-    Some(shortest_path(&files.find(|file| file.is_file())?))
+    Some(shortest_path(&files.find(|file| is_settings_file(file))?))
+}
+
+/// Returns whether a path is a file, or a broken link. That cannot be read, but skipping it would drop its checks.
+fn is_settings_file(path: &Path) -> bool {
+    path.is_file() || (path.is_symlink() && !path.exists())
 }
 
 /// Returns the path from a folder to the settings file in or above it, as `extend` takes it.

@@ -8,7 +8,7 @@ use cib_model::input::SourceError;
 use toml::Value;
 
 use super::keys::Keys;
-use super::{SettingsError, toml_error};
+use super::{ChainedFile, SettingsError, toml_error};
 use crate::text::sanitize::plain;
 
 /// One settings file, whose values are not validated yet.
@@ -34,6 +34,23 @@ impl SettingsFile {
     /// Returns the folder that the paths in this file are relative to.
     pub(super) fn folder(&self) -> &Path {
         self.path.parent().unwrap_or(Path::new(""))
+    }
+
+    pub(super) fn as_chained(&self) -> ChainedFile {
+        ChainedFile {
+            path: self.path.clone(),
+            extends: self
+                .keys
+                .extend
+                .as_ref()
+                .map(|extend| extend.get_ref().is_str()),
+            skipped: self
+                .keys
+                .skip
+                .iter()
+                .map(|path| self.folder().join(path))
+                .collect(),
+        }
     }
 
     /// Reads the files that this one extends, the nearest first.
@@ -76,6 +93,16 @@ impl SettingsFile {
 pub(super) fn read_source(path: &Path) -> Result<SourceFile, SettingsError> {
     let name = path.display().to_string();
     let shown = || plain(&name).into_owned();
+    if !path.exists()
+        && let Ok(target) = path.read_link()
+    {
+        let target = target.to_string_lossy();
+        return Err(SettingsError(format!(
+            "cannot read {}: it is a link to {}, which does not exist",
+            shown(),
+            plain(&target)
+        )));
+    }
     let bytes = fs::File::open(path).and_then(cib_model::input::read_limited);
     let bytes =
         bytes.map_err(|reason| SettingsError(format!("cannot read {}: {reason}", shown())))?;

@@ -22,6 +22,7 @@ type Text = Spanned<String>;
 #[serde(deny_unknown_fields, default, rename_all = "kebab-case")]
 pub(super) struct Keys {
     pub(super) extend: Option<Spanned<Value>>,
+    pub(super) skip: Vec<PathBuf>,
     pub(super) select: Option<Vec<Text>>,
     pub(super) ignore: Option<Vec<Text>>,
     pub(super) exclude: Option<Vec<Text>>,

@@ -1,44 +1,68 @@
-//! Finds the custom checks and `strict` that a settings file switches off, because it lies below theirs and lacks `extend`.
+//! Finds the custom checks and `strict` that a settings file switches off, because it lies below theirs and does not extend it.
 
 use std::path::{Path, PathBuf};
 
-use super::{NAME, relative_path};
+use super::{NAME, is_settings_file, relative_path};
 use crate::report::not_checked::{Cause, NotChecked, Omission, Topic};
-use crate::settings::Settings;
-use crate::settings::files::shortest_path;
+use crate::settings::files::{is_same_file, shortest_path};
+use crate::settings::{ChainedFile, Settings};
 use crate::text::sanitize::plain;
 
 /// Returns the entry for the nearest file that these settings hide. `is_strict` tells whether it fails the run.
 pub(super) fn entry(settings: &Settings, is_strict: bool) -> Option<NotChecked> {
-    let own = settings.file_without_extend.as_ref()?;
-    let mut seen = Vec::new();
-    let mut inner = own.clone();
-    // A file that hides nothing itself can lie below one that has checks.
-    let (outer, lost) = loop {
-        let path = file_above(&inner).filter(|path| !seen.contains(path))?;
-        let Ok(outer) = Settings::read(&path) else {
-            break (path, "the invalid settings");
-        };
-        if let Some(lost) = lost_settings(settings, &outer) {
-            break (path, lost);
-        }
-        inner = outer.file_without_extend?;
-        seen.push(path);
-    };
-
+    let mut files = settings.chain.iter();
+    let (own, (outer, lost)) = files.find_map(|own| Some((own, hidden_by(own, settings)?)))?;
     let message = format!(
         "{lost} in `{}`, which this file hides",
         plain(&outer.to_string_lossy())
     );
-    let help = format!(
-        "to inherit them, write `extend = \"{}\"` in the first line; to go without them, write `extend = false`",
-        relative_path(own.parent()?, &outer)
-    );
+    let path = relative_path(own.path.parent()?, &outer);
+    let help = match own.extends {
+        None => format!(
+            "to inherit them, write `extend = \"{path}\"` in the first line; to go without them, write `extend = false`"
+        ),
+        Some(_) => format!(
+            "to inherit them, write `extend = \"{path}\"` instead; to go without them, add `skip = [\"{path}\"]` below it"
+        ),
+    };
     let entry = NotChecked {
         help: Some(help),
-        ..NotChecked::new(Cause::Check, own.to_string_lossy(), message)
+        ..NotChecked::new(Cause::Check, own.path.to_string_lossy(), message)
     };
     Some(entry.about(Topic::Omitted(Omission::HiddenSettings { is_strict })))
+}
+
+/// Returns the nearest file above `own` that demands more than the settings do, and names what that is.
+fn hidden_by(own: &ChainedFile, settings: &Settings) -> Option<(PathBuf, &'static str)> {
+    let stands_alone = |file: &ChainedFile| file.extends == Some(false);
+    let mut inner = own.path.clone();
+    if stands_alone(own) {
+        return None;
+    }
+
+    // A file that demands nothing itself can lie below one that has checks.
+    loop {
+        inner = file_above(&inner)?;
+        if settings
+            .chain
+            .iter()
+            .any(|file| is_same_file(&file.path, &inner))
+        {
+            return None;
+        }
+        if own.skipped.iter().any(|path| is_same_file(path, &inner)) {
+            continue;
+        }
+        let Ok(outer) = Settings::read(&inner) else {
+            return Some((inner, "the invalid settings"));
+        };
+        if let Some(lost) = lost_settings(settings, &outer) {
+            return Some((inner, lost));
+        }
+        if outer.chain.iter().any(stands_alone) {
+            return None;
+        }
+    }
 }
 
 /// Returns the settings file that would apply without this one, unless it is outside the repository.
@@ -51,7 +75,7 @@ fn file_above(file: &Path) -> Option<PathBuf> {
     let mut folder = Path::new(".").join(file.parent()?).canonicalize().ok()?;
     while !folder.join(".git").exists() && folder.pop() {
         let above = folder.join(NAME);
-        if above.is_file() {
+        if is_settings_file(&above) {
             return Some(shortest_path(&above));
         }
     }

@@ -142,3 +142,45 @@ fn diff_has_the_gap_too() {
         );
     }
 }
+
+#[test]
+fn extend_that_skips_checks_is_a_gap() {
+    let sandbox = repository("", &format!("{EXTEND}{CHECK}"));
+    sandbox.add_cluster("lab/new", &cib("new"));
+    let skipping = "extend = '../../cib-lint.toml'\n";
+    sandbox.write("lab/new/cib-lint.toml", skipping);
+    let (_, outcome, helps) = gaps(&sandbox, &["lab/new"]);
+    assert_eq!(outcome, "unknown");
+
+    let keys: Vec<_> = helps[0]
+        .split('`')
+        .filter(|code| code.contains(" = "))
+        .collect();
+    for (text, findings) in [(keys[0].to_owned(), 2), ([skipping, keys[1]].concat(), 0)] {
+        sandbox.write("lab/new/cib-lint.toml", text);
+        assert_no_gap(&sandbox, &["lab/new"]);
+        assert_eq!(sandbox.lines_of(OWN, &["lab/new"]).len(), findings);
+    }
+
+    sandbox.write("lab/cib-lint.toml", format!("{EXTEND}ignore = ['style']"));
+    sandbox.write("lab/new/cib-lint.toml", skipping);
+    assert_no_gap(&sandbox, &["lab/new"]);
+}
+
+#[test]
+fn broken_link_is_an_error() {
+    let sandbox = Sandbox::new(&[("cib-lint.toml", b"")]);
+    sandbox.add_cluster("lab", &cib("lab"));
+    std::os::unix::fs::symlink("../policy/cib-lint.toml", sandbox.path("lab/cib-lint.toml"))
+        .unwrap();
+    for input in ["lab", "."] {
+        let ran = sandbox.run(&[input]);
+        assert!(
+            ran.code == 2 && ran.stderr.contains("is a link to ../policy/cib-lint.toml"),
+            "{ran:?}"
+        );
+    }
+
+    sandbox.write("policy/cib-lint.toml", "");
+    assert_no_gap(&sandbox, &["lab"]);
+}
