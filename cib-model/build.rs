@@ -235,6 +235,8 @@ struct Agent {
     heuristic: bool,
     #[serde(default)]
     confirms: bool,
+    #[serde(default)]
+    bare_metal: bool,
     plug: Option<String>,
     exclusive: Option<Vec<String>>,
     node: Option<String>,
@@ -556,13 +558,14 @@ fn write_fence_agents(code: &mut String) -> Result<(), Box<dyn Error>> {
         for name in std::iter::once(&agent.name).chain(&agent.also) {
             writeln!(
                 code,
-                "    FenceAgent {{ name: {name:?}, targets: {targets}, through: {through}, endpoint: &{:?}, libvirt: {}, storage: {}, testing: {}, heuristic: {}, confirms: {} }},",
+                "    FenceAgent {{ name: {name:?}, targets: {targets}, through: {through}, endpoint: &{:?}, libvirt: {}, storage: {}, testing: {}, heuristic: {}, confirms: {}, bare_metal: {} }},",
                 agent.endpoint,
                 agent.libvirt,
                 agent.storage,
                 agent.testing,
                 agent.heuristic,
                 agent.confirms,
+                agent.bare_metal,
             )?;
         }
     }

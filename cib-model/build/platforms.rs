@@ -25,6 +25,7 @@ struct Platform {
     #[serde(default)]
     minors: Vec<String>,
     pcs: Option<String>,
+    crmsh_4_5: Option<String>,
     #[serde(default)]
     corosync_2: bool,
     #[serde(default)]
@@ -95,10 +96,11 @@ pub(super) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
             .collect();
         writeln!(
             details,
-            "platforms::Details {{ aliases: &{:?}, minors: &[{}], pcs: {}, has_corosync_2: {}, has_old_glib: {}, sbd_needs_devices: {:?} }},",
+            "platforms::Details {{ aliases: &{:?}, minors: &[{}], pcs: {}, crmsh_4_5: {}, has_corosync_2: {}, has_old_glib: {}, sbd_needs_devices: {:?} }},",
             platform.aliases,
             minors?,
             optional_version_code(platform.pcs.as_deref())?,
+            optional_version_code(platform.crmsh_4_5.as_deref())?,
             platform.corosync_2,
             platform.old_glib,
             platform.sbd_needs_devices

@@ -50,6 +50,7 @@ pub use elements::status::{
     TransientAttributes,
 };
 pub use parse::{Parsed, WellFormed, parse};
+pub use query::RoleReference;
 pub use query::constraint_refs::{ConstraintRef, ScopedResourceSet};
 pub use query::id_refs::Mention;
 pub use query::scopes::{Scope, ScopedMeta, ScopedRule, ScopedSet, SetKind};

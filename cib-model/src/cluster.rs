@@ -200,7 +200,7 @@ pub struct Cluster<'c> {
     /// The span of the root element's name, used for findings about the whole document.
     pub root_tag: Span,
     /// The Pacemaker version if the caller or the document specifies it, `None` if `version` is a guess.
-    pub(crate) known_version: Option<Version>,
+    pub known_version: Option<Version>,
     /// The time at which rules with dates are evaluated. Without it, their result is unknown.
     pub(crate) now: Option<DateTime>,
     parsed: &'c Parsed<'c>,

@@ -193,6 +193,8 @@ pub struct FenceAgent {
     pub heuristic: bool,
     /// Whether the agent reports success only after confirming that the node has stopped.
     pub confirms: bool,
+    /// Whether the manager or cloud that the agent uses has physical machines, rather than guests.
+    pub(crate) bare_metal: bool,
 }
 
 impl FenceAgent {

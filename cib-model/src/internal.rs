@@ -17,7 +17,7 @@ pub use crate::cib::gap::{
 pub use crate::cib::query::document::{first_masked_value, has_namespace};
 pub use crate::cib::query::setting::is_hidden;
 pub use crate::cluster::acls::{
-    AclUser, UNRESTRICTED_USERS, may_be_filtered_for, with_hidden_parts,
+    AclUser, UNRESTRICTED_USERS, enables_acls, may_be_filtered_for, with_hidden_parts,
 };
 pub use crate::cluster::arguments::{
     Argument, PREFERS_PLUG_SINCE, agent_arguments, is_passed_to_agent,
@@ -174,7 +174,7 @@ pub use crate::simulation::drill::{
     budget::{Budget, has_too_many_instances},
     execution_order::ExecutionOrder,
     judgement::{Judgement, Loss, Shortfall},
-    model::setters::attribute_setter,
+    model::setters::{attribute_setter, connectivity_attributes},
     simulator::{
         count_runs,
         quorum::{acts_without, assumes_votes},

@@ -22,6 +22,8 @@ pub(crate) enum Premise<'p> {
     TwoNodes,
     /// None of these devices has a delay that is set elsewhere.
     Undelayed(&'p [&'p StepDevice<'p, 'p>]),
+    /// The cluster runs Pacemaker 2.0 or later, or is upgraded to it.
+    Pacemaker2,
     /// Nothing else adds a monitor.
     NoMonitorElsewhere,
     /// pcs gives the resource no further monitor beside this one.
@@ -42,6 +44,9 @@ impl Premise<'_> {
                     .find(|step| step.device.is_none() && !step.is_watchdog)?;
                 let name = quote_value(undefined.name);
                 Some(format!("{name}, which is not defined here, has no delay"))
+            }
+            Self::Pacemaker2 if cluster.known_version.is_none() && cx.upgrade.is_none() => {
+                Some("the cluster runs such a release".to_owned())
             }
             Self::NoMonitorElsewhere if is_fragment(cluster) => {
                 Some("no other file adds a monitor".to_owned())

@@ -128,6 +128,7 @@ mod corosync {
     pub(super) mod corosync_address_families_mixed;
     pub(super) mod corosync_address_family_refused;
     pub(super) mod corosync_address_ignored;
+    pub(super) mod corosync_address_loopback;
     pub(super) mod corosync_address_repeated;
     pub(super) mod corosync_compression_without_model;
     pub(super) mod corosync_consensus_short;
@@ -366,6 +367,7 @@ mod groups {
 
 mod location {
     pub(super) mod change_causes_outage;
+    pub(super) mod connectivity_outweighed;
     pub(super) mod constraint_about_nothing;
     pub(super) mod constraint_inside_clone;
     pub(super) mod constraint_on_group_member;

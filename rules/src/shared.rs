@@ -10,6 +10,7 @@ pub(crate) mod corosync;
 pub(crate) mod dependencies;
 pub(crate) mod device_access;
 pub(crate) mod device_bans;
+pub(crate) mod disabled_devices;
 pub(crate) mod drill;
 pub(crate) mod failed_fencing;
 pub(crate) mod failures;

@@ -30,7 +30,7 @@ pub(super) use clusters::{Extent, Inputs, read, read_all, read_bytes, read_paths
 pub(super) use copies::SkippedCopy;
 use found::FoundFile;
 pub(super) use node_folders::identity;
-pub(super) use repository::is_yaml;
+pub(super) use repository::is_playbook_or_yaml;
 pub(super) use search_settings::SearchSettings;
 
 use crate::input::archive::Role;

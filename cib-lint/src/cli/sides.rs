@@ -141,7 +141,7 @@ impl RevisionFiles {
         let stands_alone = |path: &PathBuf| {
             path.is_file()
                 && !path.is_symlink()
-                && !input::is_yaml(path)
+                && !input::is_playbook_or_yaml(path)
                 && !settings.is_whole_cluster(path)
         };
         // A folder, a link, a playbook or a part of a cluster can lead to other files of the repository.
@@ -168,7 +168,7 @@ impl RevisionFiles {
 
         let named = vec![(tracked, format!("{name}:{}", path.display()))];
         let rest = if path.is_file()
-            && !input::is_yaml(path)
+            && !input::is_playbook_or_yaml(path)
             && path.extension().is_none_or(|extension| extension != "crm")
         {
             Rest::Nothing

@@ -114,9 +114,18 @@ fn leave_checks_open(found: &Diagnostic, info: &mut CibInfo) {
 /// Returns whether a finding reports a conflict between commands that may never both run.
 pub(super) fn is_between_branches(found: &Diagnostic, translation: &Translation) -> bool {
     let finding = &found.finding;
-    let mut related = finding.related.iter().filter(|it| it.file == FileId::Cib);
+    let related = finding
+        .related
+        .iter()
+        .filter(|it| it.file == FileId::Cib)
+        .map(|it| it.span);
+    let mut spans = related.clone().chain([finding.primary.span]);
     traits(found.rule).reports_conflict
-        && related.any(|it| translation.may_exclude(finding.primary.span, it.span))
+        && spans.any(|one| {
+            related
+                .clone()
+                .any(|other| translation.may_exclude(one, other))
+        })
 }
 
 /// Returns whether a finding takes two placeholders of one line for the same object, as in `colocation c inf: <rsc> <rsc>`.

@@ -4,7 +4,7 @@ use std::io;
 use std::time::Duration;
 
 #[cfg(feature = "cli")]
-use cib_model::internal::{AclUser, UNRESTRICTED_USERS, may_be_filtered_for};
+use cib_model::internal::{AclUser, UNRESTRICTED_USERS, enables_acls, may_be_filtered_for};
 #[cfg(feature = "cli")]
 use cib_model::{Cluster, SourceFile, parse};
 
@@ -65,6 +65,19 @@ pub fn may_be_filtered(reply: &SourceFile) -> bool {
         return false;
     };
     parse(reply).is_ok_and(|parsed| may_be_filtered_for(&Cluster::new(&parsed, None), &user))
+        && file_enables_acls() != Some(false)
+}
+
+/// Returns whether the file in `CIB_file` enables ACLs. `None` if cibadmin uses no file, or if that cannot be read.
+#[cfg(feature = "cli")]
+fn file_enables_acls() -> Option<bool> {
+    // A shadow takes precedence.
+    let path = std::env::var_os("CIB_file").filter(|_| std::env::var_os("CIB_shadow").is_none())?;
+    let bytes = std::fs::File::open(path)
+        .and_then(cib_model::input::read_limited)
+        .ok()?;
+    let source = SourceFile::from_bytes("CIB_file", bytes).ok()?;
+    Some(enables_acls(&Cluster::new(&parse(&source).ok()?, None)))
 }
 
 /// Returns the user whose ACLs apply to a query. `None` if none do.

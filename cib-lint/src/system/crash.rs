@@ -5,6 +5,7 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::io::{self, Write as _};
 use std::panic::{self, PanicHookInfo};
+use std::path::Path;
 use std::sync::{Mutex, OnceLock, PoisonError};
 
 use cib_model::text::truncated_list;
@@ -63,6 +64,11 @@ pub(crate) fn with_files<'n, T>(
     result
 }
 
+/// Makes a panic on this thread name the file that is being read, up to the end of the enclosing [`with_files`].
+pub(crate) fn set_file(path: &Path) {
+    FILES.set([path.to_string_lossy().into_owned()].into());
+}
+
 /// Makes a panic call `report`, which passes the error to a monitoring system, and returns the exit status.
 pub(crate) fn set_monitoring(report: fn(&str) -> u8) {
     MONITORING.get_or_init(|| report);
@@ -98,5 +104,11 @@ mod tests {
         let inside = with_files(["clusters/a.xml"].into_iter(), describe_input);
         assert_eq!(inside, "clusters/a.xml");
         assert_eq!(describe_input(), "clusters");
+
+        let while_reading = with_files(std::iter::empty(), || {
+            set_file(Path::new("clusters/site.yml"));
+            describe_input()
+        });
+        assert_eq!(while_reading, "clusters/site.yml");
     }
 }

@@ -3,6 +3,7 @@
 mod agents;
 mod all_commands;
 mod archives;
+mod broken_lines;
 mod corosync_release;
 mod crm;
 mod documents;
@@ -21,4 +22,5 @@ mod repository;
 mod repository_styles;
 mod runbooks;
 mod size_limit;
+mod spellings;
 mod unrelated_files;

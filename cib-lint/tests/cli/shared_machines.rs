@@ -244,3 +244,21 @@ fn diff_fails_only_for_a_newly_shared_machine() {
         assert_eq!(diff().code, 0);
     }
 }
+
+#[test]
+fn bmc_behind_an_agent_for_guests_is_that_of_the_hypervisor() {
+    for (agent, findings) in [
+        ("fence_vmware_rest", 0),
+        ("fence_rhevm", 0),
+        ("fence_xvm", 0),
+        ("fence_powerman", 2),
+    ] {
+        let [red, blue] = ["red", "blue"].map(|name| {
+            let first = with_device(name, &format!("{agent} params ip=manager pcmk_host_map=NODE:vm-NODE"));
+            format!(
+                "{first}primitive bmc stonith:fence_ipmilan params ip=10.1.0.1 pcmk_host_list={name}1\nfencing_topology {name}1: st bmc\n"
+            )
+        });
+        assert_eq!(count(&fleet(&red, &blue)), findings, "{agent}");
+    }
+}

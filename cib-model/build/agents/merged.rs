@@ -34,6 +34,7 @@ pub(super) struct Action {
     pub(super) depth: Option<String>,
     pub(super) timeout: Option<u32>,
     pub(super) interval: Option<u32>,
+    pub(super) listed_interval: Option<u32>,
     pub(super) on_target: bool,
     pub(super) automatic: bool,
 }
@@ -194,7 +195,12 @@ impl<'p> VersionedRows<'p> {
             let times: Result<Vec<_>, _> = times.collect();
             times.map(|times| times.into_iter().min().flatten())
         };
+        let listed = rows
+            .iter()
+            .map(|(_, row)| row.interval.as_deref().map(parse_milliseconds).transpose());
+        let listed: Vec<_> = listed.collect::<Result<_, _>>()?;
         Ok(Action {
+            listed_interval: listed.into_iter().min().flatten(),
             name: newest.name.clone(),
             role: newest.role.clone(),
             depth: newest.depth.clone(),

@@ -180,8 +180,8 @@ impl PackedTables {
         let depth = row.depth.as_deref().map(|text| self.intern_text(text));
         self.actions.intern(format!(
             "PackedAction {{ name: {name:?}, role: {role:?}, depth: {depth:?}, timeout: {:?}, \
-             interval: {:?}, on_target: {}, automatic: {} }}",
-            row.timeout, row.interval, row.on_target, row.automatic
+             interval: {:?}, listed_interval: {:?}, on_target: {}, automatic: {} }}",
+            row.timeout, row.interval, row.listed_interval, row.on_target, row.automatic
         ))
     }
 

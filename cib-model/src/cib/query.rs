@@ -10,10 +10,12 @@ mod resources;
 pub(crate) mod scopes;
 pub(crate) mod setting;
 
+use crate::cib::Attr;
 use crate::cib::elements::constraint::{Colocation, Location, Order, ResourceSet, Ticket};
 use crate::cib::elements::document::{Alert, Cib, Configuration, FencingLevel, Node, Tag};
 use crate::cib::elements::nvset::{AttributeSet, Condition, DateExpression, Expression, Rule};
 use crate::cib::elements::resource::{Operation, Primitive, Resource, Template};
+use crate::value::{IdRef, Role};
 
 impl<'a> Cib<'a> {
     fn configuration(&self) -> impl Iterator<Item = &Configuration<'a>> {
@@ -108,6 +110,53 @@ impl<'a> Cib<'a> {
         let orders = self.orders().flat_map(|c| &c.resource_sets);
         let tickets = self.tickets().flat_map(|c| &c.resource_sets);
         locations.chain(colocations).chain(orders).chain(tickets)
+    }
+}
+
+/// A reference to a resource, tag or template in a constraint, with the role that it is for.
+pub type RoleReference<'r, 'a> = (&'r Attr<'a, IdRef>, Option<&'r Attr<'a, Role>>);
+
+fn references_in<'r, 'a>(
+    sets: &'r [ResourceSet<'a>],
+) -> impl Iterator<Item = RoleReference<'r, 'a>> {
+    sets.iter().flat_map(|set| {
+        let names = set
+            .references
+            .iter()
+            .filter_map(|reference| reference.id.as_ref());
+        names.map(|name| (name, set.role.as_ref()))
+    })
+}
+
+impl<'a> Location<'a> {
+    /// Iterates over the references in `rsc` and in the resource sets.
+    pub fn references(&self) -> impl Iterator<Item = RoleReference<'_, 'a>> {
+        let own = self.rsc.as_ref().map(|name| (name, self.role.as_ref()));
+        own.into_iter().chain(references_in(&self.resource_sets))
+    }
+
+    /// Returns the reference of a constraint that has exactly one, in whichever form.
+    pub fn only_reference(&self) -> Option<RoleReference<'_, 'a>> {
+        let mut references = self.references();
+        references.next().filter(|_| references.next().is_none())
+    }
+}
+
+impl<'a> Colocation<'a> {
+    /// Returns the dependent and the primary, if the constraint has no sets, or two sets with one reference each.
+    pub fn ends(&self) -> Option<[RoleReference<'_, 'a>; 2]> {
+        match &self.resource_sets[..] {
+            [] => Some([
+                (self.rsc.as_ref()?, self.rsc_role.as_ref()),
+                (self.with_rsc.as_ref()?, self.with_rsc_role.as_ref()),
+            ]),
+            [first, _] if first.references.len() == 1 => {
+                Vec::from_iter(references_in(&self.resource_sets))
+                    .try_into()
+                    .ok()
+            }
+            _ => None,
+        }
     }
 }
 

@@ -34,12 +34,10 @@ pub fn may_be_filtered_for(cluster: &Cluster<'_>, user: &AclUser) -> bool {
         return false;
     }
 
-    // A running cluster has at least `dc-version`.
-    if !shows_options(cluster) {
-        return true;
-    }
-    if cluster.boolean_option("enable-acl", false) == Some(false) {
-        return false;
+    // A role can show single options. A reply without `dc-version`, which a running cluster has, may lack `enable-acl` too.
+    let shows_options = cluster.option("dc-version").is_some();
+    if !enables_acls(cluster) {
+        return !shows_options && cluster.option("enable-acl").is_none();
     }
     let configuration = cluster.cib.configuration.as_ref();
     let acls = configuration.and_then(|configuration| configuration.acls.as_ref());
@@ -52,16 +50,9 @@ pub fn with_hidden_parts(mut cluster: Cluster<'_>) -> Cluster<'_> {
     cluster
 }
 
-/// Returns whether the CIB has any cluster option.
-fn shows_options(cluster: &Cluster<'_>) -> bool {
-    let configuration = cluster.cib.configuration.as_ref();
-    let options = configuration.and_then(|configuration| configuration.crm_config.as_ref());
-    options.is_some_and(|options| {
-        options
-            .property_sets
-            .iter()
-            .any(|set| !set.pairs.is_empty())
-    })
+/// Returns whether `enable-acl` is true, or may be.
+pub fn enables_acls(cluster: &Cluster<'_>) -> bool {
+    cluster.boolean_option("enable-acl", false) != Some(false)
 }
 
 /// Returns whether the visible roles of a user grant access to the whole CIB, and deny nothing.

@@ -47,10 +47,8 @@ impl CorosyncConf<'_> {
         let token = self.timeout("totem.token").unwrap_or(self.default_token());
         let coefficient = self.number("totem.token_coefficient").unwrap_or(650);
         let members = self.members();
-        let first = members
-            .iter()
-            .filter(|member| member.value("ring0_addr").is_some());
-        let beyond = (first.count() as u64).saturating_sub(2);
+        let linked = members.iter().filter(|member| !member.links().is_empty());
+        let beyond = (linked.count() as u64).saturating_sub(2);
         token.saturating_add(beyond.saturating_mul(coefficient))
     }
 

@@ -87,6 +87,8 @@ pub struct AgentAction {
     pub timeout: Option<Duration>,
     /// The recommended minimum interval.
     pub interval: Option<Duration>,
+    /// The interval that pcs copies. Unlike `interval`, it ignores the versions of the agent that lack this entry.
+    pub(crate) listed_interval: Option<Duration>,
     /// Whether the action must run on the target node itself. Used for the `on` action of fence agents.
     pub on_target: bool,
     /// Whether the cluster runs the action automatically when a node joins (unfencing). Used for the `on` action of

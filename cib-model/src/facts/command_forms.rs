@@ -74,9 +74,17 @@ impl ToolReleases {
         if newest.patch == 0 {
             newest.patch = u16::MAX;
         }
+        let mut crmsh = crmsh.map(|major| Version::new(major, 0, 0));
+        if pacemaker
+            >= platform
+                .and_then(Platform::crmsh_4_5)
+                .unwrap_or(Version::new(2, 1, 6))
+        {
+            crmsh = crmsh.map(|release| release.max(Version::new(4, 5, 0)));
+        }
         Self {
             pcs: [oldest, newest],
-            crmsh: crmsh.map(|major| Version::new(major, 0, 0)),
+            crmsh,
         }
     }
 

@@ -25,6 +25,7 @@ pub(super) struct Details {
     pub(super) aliases: &'static [&'static str],
     pub(super) minors: &'static [Platform],
     pub(super) pcs: Option<Version>,
+    pub(super) crmsh_4_5: Option<Version>,
     pub(super) has_corosync_2: bool,
     pub(super) has_old_glib: bool,
     pub(super) sbd_needs_devices: Option<bool>,
@@ -53,6 +54,15 @@ impl Platform {
     )]
     pub(super) fn pcs(&self) -> Option<Version> {
         self.details()?.pcs
+    }
+
+    /// Returns the first release of Pacemaker that comes with crmsh 4.5 or later, if that is earlier than elsewhere.
+    #[cfg_attr(
+        not(feature = "readers"),
+        expect(dead_code, reason = "only scripts depend on it")
+    )]
+    pub(super) fn crmsh_4_5(&self) -> Option<Version> {
+        self.details()?.crmsh_4_5
     }
 
     fn details(&self) -> Option<&'static Details> {

@@ -8,9 +8,10 @@ mod writer;
 pub(super) use pcs::device_error;
 
 use super::calls::{Call, Program};
-use super::draft::SpannedText;
 pub(super) use super::draft::corosync::{CorosyncSetup, Node, QuorumDevice, Totem};
+use super::draft::{SpannedText, values};
 use super::store::nvsets::Pair;
+use crate::value::placeholder::HIDDEN;
 
 /// Whether a command is sure to run. One that may not run can add settings, but cannot replace or remove any.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -30,18 +31,31 @@ impl Node {
 
 /// Returns whether a call can change `corosync.conf`.
 pub(super) fn concerns_corosync(call: &Call) -> bool {
-    matches!(
-        (call.program, &call.subcommands()[..]),
-        (
-            Program::Pcs,
-            ["cluster", "setup" | "node" | "config", ..]
-                | ["quorum", "update" | "device", ..]
-                | ["stonith", "sbd", "enable"]
-        ) | (
-            Program::Crm,
-            ["cluster", "init" | "remove", ..] | ["corosync", "set", ..]
+    is_open_quorum_call(call)
+        || matches!(
+            (call.program, &call.subcommands()[..]),
+            (
+                Program::Pcs,
+                ["cluster", "setup" | "node" | "config", ..]
+                    | ["quorum", "update" | "device", ..]
+                    | ["stonith", "sbd", "enable"]
+            ) | (
+                Program::Crm,
+                ["cluster", "init" | "remove", ..] | ["corosync", "set", ..]
+            )
         )
-    )
+}
+
+/// Returns whether a call is `pcs quorum` with a variable among its words. None of its subcommands changes the CIB.
+pub(super) fn is_open_quorum_call(call: &Call) -> bool {
+    let mut words = call.arguments.iter().map(SpannedText::text);
+    call.program == Program::Pcs
+        && call.subcommands().first() == Some(&"quorum")
+        && !matches!(
+            call.subcommands()[1..],
+            ["device", "add"] | ["config" | "status", ..]
+        )
+        && words.any(values::is_open)
 }
 
 /// Returns whether a call is `pcs cluster setup`.
@@ -55,11 +69,22 @@ impl CorosyncSetup {
         !self.quorum.is_empty() || self.device.is_some()
     }
 
+    /// Applies a `pcs quorum` command whose arguments are unknown.
+    fn hide_quorum(&mut self) {
+        let names = ["auto_tie_breaker", "two_node", "wait_for_all"];
+        let unknown =
+            names.map(|name| (SpannedText::synthetic(name), SpannedText::synthetic(HIDDEN)));
+        update(&mut self.quorum, unknown.into(), Runs::Possibly);
+    }
+
     /// Applies a call for which [`concerns_corosync`] is true.
     pub(super) fn apply(&mut self, call: &Call, runs: Runs) {
         match call.program {
             Program::Pcs => pcs::apply(self, call, runs),
             Program::Crm => crm::apply(self, call, runs),
+        }
+        if is_open_quorum_call(call) {
+            self.hide_quorum();
         }
     }
 

@@ -5,6 +5,7 @@
 //! original file.
 
 mod blocks;
+mod branches;
 mod conditions;
 mod continuation;
 mod copies;
@@ -26,6 +27,7 @@ mod stale_pushes;
 mod task_conditions;
 mod template;
 
+pub(super) use branches::Branches;
 use conditions::Condition;
 pub(super) use format::Format;
 pub(super) use invocation::Invocation;
@@ -136,8 +138,7 @@ pub(super) struct Contents {
     pub(super) repairs: Repairs,
     /// The spans of the code blocks and here-documents.
     pub(super) blocks: Vec<Span>,
-    /// The spans of the examples, conditional tasks and conditional calls. Any two of them can exclude each other.
-    pub(super) branches: Vec<Span>,
+    pub(super) branches: Branches,
     /// Whether the file explains commands, so that it can show alternatives and undo its own steps.
     pub(super) is_guide: bool,
     /// Whether the file is a script, playbook, template or marked-up guide, rather than plain text.

@@ -28,6 +28,8 @@ pub(super) struct Outline<'f> {
     pub(super) is_structured: bool,
     /// The text of each call of crm or pcs, including queries.
     pub(super) call_texts: &'f [CallText],
+    /// Returns whether the commands at two spans may never both run.
+    pub(super) may_exclude: &'f dyn Fn(Span, Span) -> bool,
 }
 
 /// A part of a file that changes or shows the configuration.

@@ -1,5 +1,6 @@
 //! Cleans up pasted text: removes what terminals, mail, tickets and web pages add to its lines.
 
+mod broken_names;
 pub(super) mod conflicts;
 mod entities;
 mod fences;
@@ -9,6 +10,7 @@ mod wrapped;
 
 use std::borrow::Borrow;
 
+pub(super) use broken_names::note_join;
 pub(super) use entities::ENTITIES;
 pub(super) use wrapped::fits_terminal;
 

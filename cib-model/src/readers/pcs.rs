@@ -16,6 +16,7 @@ mod pairs;
 
 use builder::DraftBuilder;
 pub(super) use commands::batch::{apply_all, is_rule};
+pub(super) use commands::primitives::agents_of_type;
 pub(super) use commands::validation::check_arguments;
 pub(super) use commands::{apply_to, parse_move};
 pub(crate) use detect::{is_level, is_output_line};

@@ -32,6 +32,7 @@ mod unknown_ids;
 
 use std::collections::BTreeSet;
 
+use super::document::Branches;
 pub use super::draft::Mistake;
 use generated::GeneratedFiles;
 
@@ -65,8 +66,7 @@ pub struct Translation {
     /// The spans of the commands and output lines that were read or reported, in order.
     statements: Vec<Span>,
     alternatives: Vec<Self>,
-    /// The spans of the examples and conditional commands, in order.
-    branches: Vec<Span>,
+    branches: Branches,
     corosync: Vec<EmbeddedCorosync>,
     /// The spans of the secret values in calls.
     secrets: Vec<Span>,
@@ -251,7 +251,7 @@ impl Translation {
             language,
             statements: Vec::new(),
             alternatives: Vec::new(),
-            branches: Vec::new(),
+            branches: Branches::default(),
             corosync: Vec::new(),
             secrets: Vec::new(),
             call_texts: Vec::new(),
@@ -350,15 +350,7 @@ impl Translation {
     /// Returns whether two spans of the original text are in different examples or conditional commands, so that they
     /// may never apply to the same cluster.
     pub fn may_exclude(&self, one: Span, other: Span) -> bool {
-        let branch = |span: Span| {
-            let before = &self.branches[..self
-                .branches
-                .partition_point(|it| it.start() <= span.start())];
-            before.last().filter(|it| span.start() <= it.end())
-        };
-        branch(one)
-            .zip(branch(other))
-            .is_some_and(|(one, other)| one != other)
+        self.branches.may_exclude(one, other)
     }
 
     /// Returns an error if the text has [`alternatives`](Self::alternatives), for callers that need one configuration.

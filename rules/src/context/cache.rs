@@ -55,6 +55,7 @@ pub(crate) struct QueryCache<'c> {
     uncolocated: OnceLock<SharedList<Uncolocated<'c, 'c>>>,
     unmet_requirements: OnceLock<SharedList<UnmetRequirement<'c, 'c>>>,
     orders: OnceLock<SharedList<ExpandedOrder<'c>>>,
+    written_orderings: OnceLock<SharedList<Ordering<'c, 'c>>>,
     with_old_names: OnceLock<SharedList<PrimitiveParameters<'c>>>,
     shared_parameters: OnceLock<HashSet<&'c str>>,
     parameters_in_rules: OnceLock<HashSet<&'c str>>,
@@ -182,6 +183,16 @@ impl<'c> Context<'c> {
             with_orderings.collect::<Vec<_>>().into()
         };
         Arc::clone(self.cache.orders.get_or_init(find))
+    }
+
+    /// Returns the steps of all order constraints as they are written, without the reverse steps.
+    pub(crate) fn written_orderings(&self) -> SharedList<Ordering<'c, 'c>> {
+        let find = || {
+            let orders = self.orders();
+            let steps = orders.iter().flat_map(|(_, steps)| steps).flatten();
+            Arc::new(steps.filter(|step| !step.is_inverse).cloned().collect())
+        };
+        Arc::clone(self.cache.written_orderings.get_or_init(find))
     }
 
     /// Returns the shared failure simulator, which computes the initial placement only once.

@@ -52,6 +52,7 @@ pub(crate) fn misnamed_required_parameter<'c>(
     };
 
     let is_something_else = name.is_empty()
+        || cluster.possible_login(primitive).is_some()
         || agent.meant_by(name).is_some()
         || cluster
             .parameter(primitive, name)

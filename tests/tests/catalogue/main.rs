@@ -2,6 +2,7 @@
 
 mod advice;
 mod article;
+mod as_sets;
 mod conventions;
 mod corpus;
 mod damaged;

@@ -243,6 +243,8 @@ const NODE_LISTS: &[&str] = &[
     "nodelist {\n}\n",
     "nodelist {\nnode {\nring0_addr: 127.0.0.1\n}\n}\n",
     "nodelist {\nnode {\nring0_addr: 127.0.0.1\nnodeid: 0\n}\n}\n",
+    "nodelist {\nnode {\nring1_addr: 127.0.0.1\nnodeid: 1\nname: localhost\n}\n}\n",
+    "nodelist {\nnode {\nring1_addr: 127.0.0.1\nnodeid: 1\n}\n}\n",
     "nodelist {\nnode {\nring0_addr: 127.0.0.1\nnodeid: 1\n}\nnode {\nring0_addr: 127.0.0.2\nnodeid: 1\n}\n}\n",
     "nodelist {\nnode {\nring0_addr: 127.0.0.1\nnodeid: 1\n}\nnode {\nring0_addr: 127.0.0.1\nnodeid: 2\n}\n}\n",
     "nodelist {\nnode {\nring0_addr: 127.0.0.1\nnodeid: 1\nname: a\n}\nnode {\nring0_addr: 127.0.0.2\nnodeid: 2\nname: a\n}\n}\n",

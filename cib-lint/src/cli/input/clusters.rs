@@ -138,10 +138,13 @@ pub(in crate::cli) fn read_paths(
 
 /// Adds a named file, or the whole cluster of which it is a part.
 fn add_file(path: &Path, settings: &SearchSettings<'_>, parts: &mut Vec<InputItem>) {
-    let item = InputItem::from_file(path);
-    let InputItem::File(file) = &item else {
+    let mut item = InputItem::from_file(path);
+    let InputItem::File(file) = &mut item else {
         return parts.push(item);
     };
+    if !path.is_file() {
+        plays::read_alone(file);
+    }
     let Some(joined) = whole::around(file, settings) else {
         return parts.push(item);
     };

@@ -15,6 +15,7 @@ use super::{Input, InputError, InputFile, unreadable};
 use crate::input::{InputRejection, Note, host};
 use crate::names;
 use crate::report::not_checked::{Cause, NotChecked, Omission, Topic};
+use crate::system::crash;
 use crate::text::sanitize::plain;
 
 /// The maximum number of scheduler inputs that are all read, to distinguish clusters. The scheduler keeps thousands.
@@ -118,7 +119,12 @@ pub(super) fn read(mut paths: Vec<PathBuf>, depth: Discovery) -> Folder {
             .as_ref()
             .ok()
             .and_then(|bytes| found::omission(&path, bytes));
-        match bytes.and_then(|bytes| FoundFile::new(&path, bytes)) {
+        let classify = |bytes| {
+            crash::with_files([&*path.to_string_lossy()].into_iter(), || {
+                FoundFile::new(&path, bytes)
+            })
+        };
+        match bytes.and_then(classify) {
             Ok(FoundFile::Cluster(source))
                 if depth == Discovery::Named || is_certainly_cluster_file(&path, &source) =>
             {

@@ -4,13 +4,14 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use cib_model::SourceFile;
-use cib_model::internal::{FoundPlays, Play, may_be_playbook};
+use cib_model::internal::{FoundPlays, Play, Repository, RepositoryEntry, may_be_playbook};
 use cib_model::secrets::has_secret;
 
-use super::repository::{self, is_yaml};
+use super::repository::{self, is_playbook_or_yaml};
 use super::{Input, InputFile, search};
 use crate::cli::settings::find_nearest;
 use crate::input::Note;
+use crate::system::crash;
 use crate::text::sanitize::plain;
 
 #[derive(Default)]
@@ -30,7 +31,7 @@ pub(super) fn read_named(path: &Path) -> Option<Plays> {
     let is_of_hosts =
         |folder: &&Path| folder.ends_with("group_vars") || folder.ends_with("host_vars");
     let variables = path.ancestors().find(is_of_hosts);
-    if !path.is_file() || !(is_yaml(path) || variables.is_some()) {
+    if !path.is_file() || !(variables.is_some() || is_playbook_or_yaml(path)) {
         return None;
     }
     let source = SourceFile::from_bytes("", super::bytes(path).ok()?).ok()?;
@@ -97,7 +98,7 @@ pub(super) fn read(top: &Path, paths: &[PathBuf], only: Option<&Path>) -> Plays 
     let Some(repository) = repository::read(top, paths) else {
         return Plays::default();
     };
-    let found = FoundPlays::new(&repository, only, |value| has_secret("", value));
+    let found = find(&repository, only);
     let files = found.sources.into_iter().map(|source| InputFile {
         input: Input::Found(source.name().into()),
         origin: settings_origin(&source),
@@ -120,6 +121,26 @@ pub(super) fn read(top: &Path, paths: &[PathBuf], only: Option<&Path>) -> Plays 
         notes: notes.collect(),
         known_tasks: found.known_tasks,
         paths: repository.into_used_paths(),
+    }
+}
+
+fn find(repository: &Repository, only: Option<&Path>) -> FoundPlays {
+    let is_secret = |value: &str| has_secret("", value);
+    crash::with_files(std::iter::empty(), || {
+        FoundPlays::new(repository, only, is_secret, crash::set_file)
+    })
+}
+
+/// Fills in the variables of a playbook that has no project, such as one from a pipe. Any other file stays as it is.
+pub(super) fn read_alone(file: &mut InputFile) {
+    if file.play().is_some() || !may_be_playbook(&file.source) {
+        return;
+    }
+    let path = PathBuf::from(file.source.name());
+    let repository =
+        Repository::new([(path.clone(), RepositoryEntry::Text(file.source.clone()))].into());
+    if let Ok([source]) = <[_; 1]>::try_from(find(&repository, Some(&path)).sources) {
+        file.source = source;
     }
 }
 

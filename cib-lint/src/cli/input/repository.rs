@@ -1,23 +1,39 @@
 //! Reads the files that playbooks can use, and lists those that Ansible would see although the search leaves them out.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs;
+use std::fs::{self, File};
+use std::io::Read as _;
 use std::path::{Path, PathBuf};
 
 use cib_model::SourceFile;
 use cib_model::input::SourceError;
-use cib_model::internal::{DoubtCause, Repository, RepositoryEntry};
+use cib_model::internal::{DoubtCause, Repository, RepositoryEntry, may_be_playbook};
+
+use crate::input::content;
 
 const MAX_FILE_BYTES: u64 = 1 << 20;
 
-pub(in crate::cli) fn is_yaml(path: &Path) -> bool {
-    path.extension()
-        .is_some_and(|extension| extension == "yml" || extension == "yaml")
+/// Returns whether a file has the extension of YAML, or starts like a playbook whatever its name is.
+pub(in crate::cli) fn is_playbook_or_yaml(path: &Path) -> bool {
+    let mut start = Vec::new();
+    is_yaml(path)
+        || (path.is_file()
+            && File::open(path)
+                .and_then(|file| file.take(content::START).read_to_end(&mut start))
+                .is_ok()
+            && may_be_playbook(&SourceFile::new("", String::from_utf8_lossy(&start))))
+}
+
+fn is_yaml(path: &Path) -> bool {
+    let extension = path.extension().unwrap_or_default();
+    ["yml", "yaml"]
+        .iter()
+        .any(|known| extension.eq_ignore_ascii_case(known))
 }
 
 /// Reads these files below `top`. Links out of `top` are not followed. Returns `None` if there is no YAML.
 pub(super) fn read(top: &Path, paths: &[PathBuf]) -> Option<Repository> {
-    paths.iter().find(|path| is_yaml(path))?;
+    paths.iter().find(|path| is_playbook_or_yaml(path))?;
     let whole = Path::new(".").join(top).canonicalize().ok()?;
     let mut entries = BTreeMap::new();
     let mut folders = BTreeSet::new();
@@ -79,10 +95,10 @@ fn link(path: &Path, top: &Path, whole: &Path) -> RepositoryEntry {
 }
 
 fn read_file(path: &Path, whole: &Path) -> Result<SourceFile, DoubtCause> {
-    let may_be_used = is_yaml(path)
-        || path.extension().is_none_or(|extension| extension == "ini")
+    let may_be_used = path.extension().is_none_or(|extension| extension == "ini")
         || path.ends_with("ansible.cfg")
-        || path.parent().is_some_and(has_variables);
+        || path.parent().is_some_and(has_variables)
+        || is_playbook_or_yaml(path);
     if !may_be_used {
         return Err(DoubtCause::Unreadable);
     }

@@ -27,6 +27,10 @@ fn cib(options: &str, permissions: &str, subjects: &str) -> String {
 
 /// Runs a command as `user` on a CIB file. `cibadmin` is the script that reads it.
 fn run_through(cibadmin: &str, cib: &str, user: &str, args: &[&str]) -> RunResult {
+    run_with_file(cibadmin, "live.txt", cib, user, args)
+}
+
+fn run_with_file(cibadmin: &str, file: &str, cib: &str, user: &str, args: &[&str]) -> RunResult {
     let script = format!("#!/bin/sh\n{cibadmin}\n");
     let sandbox = Sandbox::new(&[
         ("live.txt", cib.as_bytes()),
@@ -39,14 +43,14 @@ fn run_through(cibadmin: &str, cib: &str, user: &str, args: &[&str]) -> RunResul
         format!("{}:/bin:/usr/bin", sandbox.0.path().display()),
     );
     command
-        .env("CIB_file", sandbox.path("live.txt"))
+        .env("CIB_file", sandbox.path(file))
         .env("CIB_user", user);
     command.output().unwrap().into()
 }
 
-/// Runs a command with `reply` as the output of cibadmin.
+/// Runs a command with `reply` as the output of cibadmin. As on a cluster, the stored CIB cannot be read.
 fn run(reply: &str, user: &str, args: &[&str]) -> RunResult {
-    run_through("cat live.txt", reply, user, args)
+    run_with_file("cat live.txt", "unreadable.xml", reply, user, args)
 }
 
 fn outcome(ran: &RunResult) -> Value {
@@ -129,6 +133,30 @@ fn complete_reply_passes() {
         let ran = run(&reply, user, &["fencing", "--format=json"]);
         assert_eq!(outcome(&ran), "passed", "{user}: {reply}");
         assert_eq!(run(&reply, user, &["status", "--format=nagios"]).code, 0);
+    }
+}
+
+#[test]
+fn reply_without_dc_version_may_be_filtered() {
+    let without_version = |options| {
+        cib(options, READ, TARGET)
+            .replace(r#"name="dc-version""#, r#"name="cluster-infrastructure""#)
+    };
+    let reply = without_version("");
+    assert_not_checked(|args| run(&reply, "nobody", args));
+
+    let fencing = ["fencing", "--format=json"];
+    for ran in [
+        run(&reply, "root", &fencing),
+        run(&reply, "hacluster", &fencing),
+        run(
+            &without_version("property enable-acl=false\n"),
+            "nobody",
+            &fencing,
+        ),
+        run_through("cat live.txt", &reply, "nobody", &fencing),
+    ] {
+        assert_eq!(outcome(&ran), "passed", "{ran:?}");
     }
 }
 

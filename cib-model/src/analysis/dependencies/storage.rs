@@ -181,8 +181,8 @@ pub fn addresses_apart<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<AddressApart<'v,
 pub(super) fn placed_by_rule(cluster: &Cluster<'_>) -> HashSet<usize> {
     let mut placed = HashSet::default();
     for location in cluster.cib.locations().filter(|it| !it.rules.is_empty()) {
-        let target = location.rsc.as_ref();
-        if let Some(target) = target.and_then(|it| cluster.resolve_constraint_target(it.as_str())) {
+        let names = location.references().map(|(name, _)| name.as_str());
+        for target in names.filter_map(|name| cluster.resolve_constraint_target(name)) {
             placed.extend(target.resources().iter().map(|it| cluster.outermost(it).at));
         }
     }

@@ -1,6 +1,7 @@
 //! Finds the deprecated, removed and rewritten settings that an upgrade affects.
 
 use super::Upgrade;
+use crate::cib::gap::Gap;
 use crate::cib::{Attr, AttributeSet, NvPair};
 use crate::cluster::Cluster;
 use crate::facts::{self, Retired};
@@ -80,7 +81,9 @@ pub fn current_effect(cluster: &Cluster<'_>, retired: &Retired) -> Option<Upgrad
     let own = named.and_then(|name| facts::schema(name.as_str()));
     let is_rewritten = retired.schema.is_some_and(|schema| {
         let is_older = own.is_some_and(|own| own.version < schema);
-        let may_be_older = cluster.parsed().root == Root::Section;
+        // crm and pcs show no schema. It is assumed to be the current one, as after an ordinary upgrade.
+        let parsed = cluster.parsed();
+        let may_be_older = parsed.root == Root::Section && !parsed.has_gap(Gap::Schema);
         (is_older || may_be_older) && newest.is_some_and(|newest| newest.version >= schema)
     });
     if is_rewritten {
@@ -98,13 +101,20 @@ pub fn current_effect(cluster: &Cluster<'_>, retired: &Retired) -> Option<Upgrad
 }
 
 /// Returns the cluster options that the upgrade affects or, without an upgrade, those that the current release
-/// already deprecates or ignores.
+/// already deprecates or ignores. For crm or pcs text without a release, returns those that Pacemaker 2.0 ignores.
 pub fn retired_options<'c>(
     cluster: &Cluster<'c>,
     upgrade: Option<Upgrade>,
 ) -> Vec<RetiredOption<'c>> {
     let fate = |retired: &Retired| match upgrade {
         Some(upgrade) => upgrade.fate(retired),
+        // In XML, the schema would show that the release is 2.0 or later.
+        None if cluster.known_version.is_none() && cluster.parsed().has_gap(Gap::Schema) => {
+            let removed = retired
+                .removed
+                .filter(|release| *release <= Version::new(2, 0, 0));
+            removed.map(UpgradeEffect::Unread)
+        }
         None => current_effect(cluster, retired),
     };
     let pairs = cluster

@@ -114,10 +114,7 @@ impl<'c> Cluster<'c> {
     }
 
     /// Returns the devices that are known to target this node, including stopped ones.
-    pub(super) fn devices_known_to_target(
-        &self,
-        node: &str,
-    ) -> impl Iterator<Item = &FenceDevice<'c>> {
+    pub fn devices_known_to_target(&self, node: &str) -> impl Iterator<Item = &FenceDevice<'c>> {
         let indexes = self.device_index.targeting(node);
         indexes.filter_map(|at| self.devices.get(at))
     }

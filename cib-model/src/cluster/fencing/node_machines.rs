@@ -160,7 +160,7 @@ pub fn node_machines<'c>(cluster: &'c Cluster<'c>) -> Vec<NodeMachine<'c>> {
     let mut is_guest = |node| {
         *guests
             .entry(node)
-            .or_insert_with(|| cluster.are_guests_of_one_host(&[node]))
+            .or_insert_with(|| cluster.devices_known_to_target(node).any(fences_guests))
     };
 
     let mut all = Vec::new();
@@ -186,6 +186,11 @@ pub fn node_machines<'c>(cluster: &'c Cluster<'c>) -> Vec<NodeMachine<'c>> {
         }
     }
     all
+}
+
+fn fences_guests(device: &FenceDevice<'_>) -> bool {
+    machine_kind(device) == Some(MachineKind::Domain)
+        && device.known.is_some_and(|agent| !agent.bare_metal)
 }
 
 fn machine_kind(device: &FenceDevice<'_>) -> Option<MachineKind> {

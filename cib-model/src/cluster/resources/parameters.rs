@@ -138,6 +138,27 @@ impl<'c> Cluster<'c> {
         missing
     }
 
+    /// Returns an unknown parameter such as `api_token`, if a fence device lacks nothing but its login. A newer version of the agent
+    /// may accept it instead.
+    pub fn possible_login(&self, of: &ResolvedPrimitive<'c>) -> Option<&'c str> {
+        let agent = of.known_agent().filter(|_| of.class() == "stonith")?;
+        let is_login = |names: &Vec<&str>| {
+            names
+                .iter()
+                .any(|name| matches!(*name, "username" | "password"))
+        };
+        if !self.missing_parameters(of).iter().all(is_login) {
+            return None;
+        }
+        let mut names = of.parameters().iter().map(|setting| setting.name);
+        names.find(|name| {
+            let is_credential = ["token", "api_key", "credential"]
+                .iter()
+                .any(|word| name.contains(word));
+            is_credential && of.reads(name) == Some(false) && agent.meant_by(name).is_none()
+        })
+    }
+
     /// Returns whether the input has all parameters of a primitive, so that a missing one is not set. An excerpt may lack
     /// its template or its parents.
     pub fn knows_parameters(&self, of: &ResolvedPrimitive<'_>) -> bool {

@@ -62,6 +62,7 @@ struct PackedAction {
     depth: Option<PackedRange>,
     timeout: Option<u32>,
     interval: Option<u32>,
+    listed_interval: Option<u32>,
     on_target: bool,
     automatic: bool,
 }
@@ -272,6 +273,7 @@ fn unpack_action(packed: &PackedAction) -> AgentAction {
         depth: packed.depth.map(|depth| Cow::Borrowed(unpack_text(depth))),
         timeout: time(packed.timeout),
         interval: time(packed.interval),
+        listed_interval: time(packed.listed_interval),
         on_target: packed.on_target,
         automatic: packed.automatic,
     }

@@ -197,6 +197,7 @@ fn parse_action(node: Node<'_, '_>) -> Option<AgentAction> {
         depth: text("depth"),
         timeout: time("timeout"),
         interval: time("interval"),
+        listed_interval: time("interval"),
         on_target: is_true_attribute(node, "on_target"),
         automatic: is_true_attribute(node, "automatic"),
     })

@@ -186,8 +186,10 @@ fn typo_distance(written: &str, known: &str) -> Option<usize> {
     let plain = |word: &str| word.to_lowercase().replace('_', "-");
     let written = plain(written);
     let known = plain(known);
+    let has_letters_of = |one: &str, other: &str| other.chars().all(|letter| one.contains(letter));
     let most = match known.chars().count() {
-        0..=3 => 0,
+        // Short names differ in one letter, as `fence_rsa` and `fence_rsb` do. Only doubled and swapped letters count.
+        0..=3 => usize::from(has_letters_of(&written, &known) && has_letters_of(&known, &written)),
         4..=11 => 1,
         _ => 2,
     };
@@ -209,6 +211,8 @@ mod tests {
 
     #[test]
     fn suggests_agent_for_typos() {
+        assert_misspelt("stonith:fence_xvmm", "stonith:fence_xvm");
+        assert_misspelt("stonith:fence_xmv", "stonith:fence_xvm");
         assert_misspelt("ocf:heartbeat:ipaddr2", "ocf:heartbeat:IPaddr2");
         assert_misspelt("ocf:heartbeat:LVM_activate", "ocf:heartbeat:LVM-activate");
         assert_misspelt("ocf:heartbeat:Filesytem", "ocf:heartbeat:Filesystem");
@@ -243,6 +247,7 @@ mod tests {
 
     #[test]
     fn makes_no_suggestion_for_custom_agents() {
+        assert_eq!(AgentSuggestion::by("stonith:fence_kvm"), None);
         for name in [
             "ocf:heartbeat:IPaddr2",
             "ocf:heartbeat:IPaddr3",

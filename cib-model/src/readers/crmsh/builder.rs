@@ -39,6 +39,17 @@ pub(super) struct ConfigBuilder {
     unread: Vec<SyntaxError>,
     /// The errors for members that may be defined outside this text.
     undefined: Vec<SyntaxError>,
+    conflicts: Vec<Conflict>,
+}
+
+/// A resource that two groups or clones list as their member.
+#[derive(Debug)]
+pub(super) struct Conflict {
+    /// The member, in the later definition.
+    pub(super) member: SpannedText,
+    pub(super) parent: String,
+    /// The span of the earlier definition.
+    pub(super) earlier: Span,
 }
 
 impl ConfigBuilder {
@@ -222,9 +233,9 @@ impl ConfigBuilder {
             || self.store.elements(section.tag()).next().is_some()
     }
 
-    /// Returns the `<configuration>` element, the errors in its objects, and those that count only if the text is a
-    /// whole configuration.
-    pub(super) fn finish(mut self) -> (Element, [Vec<SyntaxError>; 2]) {
+    /// Returns the `<configuration>` element, the errors in its objects, those that count only if the text is a
+    /// whole configuration, and the conflicts.
+    pub(super) fn finish(mut self) -> (Element, [Vec<SyntaxError>; 2], Vec<Conflict>) {
         for key in std::mem::take(&mut self.merged) {
             self.nvset(&key).map(Element::keep_last_pairs);
         }
@@ -245,7 +256,7 @@ impl ConfigBuilder {
         }
 
         tree::unwrap(&mut configuration);
-        (configuration, [self.unread, self.undefined])
+        (configuration, [self.unread, self.undefined], self.conflicts)
     }
 
     /// Moves resources into the groups, clones and bundles that list them as members.
@@ -293,22 +304,19 @@ impl ConfigBuilder {
     }
 
     fn report_missing(&mut self, parent: &str, member: &SpannedText) {
-        let parent = quote_value(parent);
-        let name = quote_value(member.text());
-        let (errors, message, help) = if self.store.parent(member.text()).is_some() {
-            (
-                &mut self.unread,
-                format!("{name} is already in another resource: crm rejects {parent}"),
-                format!("remove {name} from one of the two"),
-            )
-        } else {
-            (
-                &mut self.undefined,
-                format!("{parent} contains {name}, which is not defined: crm leaves it out"),
-                format!("define {name}, or correct its name"),
-            )
-        };
-        errors.push(SyntaxError::new(member.span(), message, help));
+        if let Some(earlier) = self.store.parent(member.text()).map(Element::span) {
+            return self.conflicts.push(Conflict {
+                member: member.clone(),
+                parent: parent.to_owned(),
+                earlier,
+            });
+        }
+        let [parent, name] = [parent, member.text()].map(quote_value);
+        self.undefined.push(SyntaxError::new(
+            member.span(),
+            format!("{parent} contains {name}, which is not defined: crm leaves it out"),
+            format!("define {name}, or correct its name"),
+        ));
     }
 }
 

@@ -4,7 +4,7 @@ mod configure;
 mod node;
 mod resource;
 
-pub(in crate::readers) use configure::load;
+pub(in crate::readers) use configure::{load, move_constraints};
 pub(in crate::readers) use node::parse as parse_node_change;
 pub(in crate::readers) use resource::parse_move;
 

@@ -1,7 +1,7 @@
 //! Applies the crm commands of a file in order.
 
-use super::builder::ConfigBuilder;
-use super::edit::Level;
+use super::builder::{ConfigBuilder, Conflict};
+use super::edit::{self, Level};
 use super::lex::commands::{Commands, split_commands};
 use super::parse::options::Delivery;
 use super::{AclSyntax, Context, CrmText, Cursor, Section, Trust, is_prose, parse, parse_monitor};
@@ -56,17 +56,13 @@ pub(in crate::readers) fn read(
         },
         has_complete_options: false,
         may_join_files: file.context.is_whole && !has_calls,
-        completes_clones: false,
+        is_typed: false,
+        tools: file.context.tools,
         doubts: Vec::new(),
     };
 
-    let completes_clones = file
-        .context
-        .tools
-        .is_some_and(ToolReleases::completes_clones);
     for part in parts {
-        let is_loaded = matches!(part, Part::Crm(text) if !text.is_typed);
-        reader.completes_clones = completes_clones && !is_loaded;
+        reader.is_typed = !matches!(part, Part::Crm(text) if !text.is_typed);
         match part {
             Part::Call(call) => reader.read_call(call),
             Part::Crm(text) => reader.read_text(text),
@@ -85,7 +81,7 @@ pub(in crate::readers) fn read(
     }
 
     let mut alternatives = reader.builder.alternatives.take();
-    let mut drafts = vec![reader.finish(is_excerpt)];
+    let mut drafts = vec![reader.finish(is_excerpt, file)];
     while let Some(mut builder) = alternatives {
         alternatives = builder.alternatives.take();
         drafts[0].unread.extend(builder.limit_error.take());
@@ -119,8 +115,9 @@ struct Reader<'r> {
     has_complete_options: bool,
     /// Whether the text can consist of several files, each of which can end with `quit`.
     may_join_files: bool,
-    /// Whether crm adds its defaults to the clones of the current part.
-    completes_clones: bool,
+    /// Whether crm runs the current part command by command. A file that it loads is taken as it is.
+    is_typed: bool,
+    tools: Option<ToolReleases>,
     /// The parts of the configuration that may be incomplete, because a statement was not applied.
     doubts: Vec<Gap>,
 }
@@ -347,8 +344,18 @@ impl Reader<'_> {
             }
             let is_options = definition.section == Section::Options;
             self.has_complete_options |= definition.is_complete && is_options;
+            if self.is_typed
+                && let Err(error) = edit::move_constraints(
+                    &mut self.builder.store,
+                    &definition.element,
+                    &definition.members,
+                )
+            {
+                self.draft.ignored.push(error);
+                self.doubts.push(Gap::Constraints);
+            }
             self.builder.add(definition, command);
-            if self.completes_clones {
+            if self.is_typed && self.tools.is_some_and(ToolReleases::completes_clones) {
                 clone_defaults::add(&mut self.builder.store, words);
             }
             return Ok(());
@@ -437,14 +444,31 @@ impl Reader<'_> {
         self.has_complete_options |= context.is_whole;
     }
 
-    fn finish(mut self, is_excerpt: bool) -> Draft {
+    fn finish(mut self, is_excerpt: bool, file: &Outline<'_>) -> Draft {
         self.has_complete_options &= !is_excerpt;
         let has_nodes = self.builder.has(Section::Nodes);
         let absent: Vec<_> = [Section::Options, Section::Resources, Section::Constraints]
             .into_iter()
             .filter(|it| !self.builder.has(*it))
             .collect();
-        let (mut configuration, [mut errors, undefined]) = self.builder.finish();
+        let (mut configuration, [mut errors, undefined], conflicts) = self.builder.finish();
+        for Conflict {
+            member,
+            parent,
+            earlier,
+        } in conflicts
+        {
+            let [name, parent] = [member.text(), &parent].map(quote_value);
+            if self.origin != Origin::Guide && (file.may_exclude)(member.span(), earlier) {
+                self.doubts.extend([Gap::Services, Gap::Constraints]);
+                continue;
+            }
+            errors.push(SyntaxError::new(
+                member.span(),
+                format!("{name} is already in another resource: crm rejects {parent}"),
+                format!("remove {name} from one of the two"),
+            ));
+        }
         if references::resolve(&mut configuration) {
             self.doubts.extend([Gap::Resources, Gap::Constraints]);
         }

@@ -35,9 +35,9 @@ pub(super) fn read(block: &Block, is_optional: bool, contents: &mut Contents) {
     contents
         .skipped
         .extend(skipped::find_mentions(&text, handled, is_guide));
-    contents
-        .branches
-        .extend(block.is_conditional.then(|| text.span()));
+    if block.is_conditional {
+        contents.branches.push(text.span(), &block.conditions);
+    }
 }
 
 struct Reader<'c> {

@@ -2,8 +2,8 @@
 
 use super::BlockKind;
 use crate::readers::calls::{Effect, Program, Target, find_target};
-use crate::readers::draft::{Repair, Repairs, SpannedText};
-use crate::readers::paste::ADD_BACKSLASH;
+use crate::readers::draft::{Repairs, SpannedText};
+use crate::readers::paste::{ADD_BACKSLASH, note_join};
 use crate::readers::shell::{Line, Scanner, Separator, line_end};
 use crate::text::SyntaxError;
 use crate::text::syntax_error::ErrorKind;
@@ -50,7 +50,8 @@ pub(super) fn join_arguments(
             .trimmed()
             .span();
         if is_wrapped {
-            repairs.note(Repair::Joined, span);
+            let next = block.slice(line.end..line.end + next.len());
+            note_join(&block.slice(start..line.end).trimmed(), &next, repairs);
         } else {
             command.error.get_or_insert_with(|| {
                 let message = format!(

@@ -23,6 +23,7 @@ mod setups;
 mod substitution;
 mod system_role;
 mod tasks;
+mod unknown_parts;
 mod variable_files;
 mod variables;
 

@@ -31,6 +31,8 @@ pub(crate) enum Alteration {
     Entity,
     /// A line that looks like configuration, but belongs to no command.
     SkippedLine,
+    /// A line break that may be inside a setting.
+    BrokenName,
 }
 
 /// The repairs made to a file.
@@ -145,6 +147,10 @@ impl Alteration {
             Self::Entity => (
                 "this line has HTML escapes such as `&quot;`: the command fails, or sets another value",
                 "replace each escape with its character, such as `&quot;` with `\"`",
+            ),
+            Self::BrokenName => (
+                "this line may begin in the middle of a setting: it was read as a new word",
+                "join the line to the one before",
             ),
             Self::SkippedLine => (
                 "this line looks like configuration, but belongs to no command: it was skipped",

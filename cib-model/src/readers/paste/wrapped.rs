@@ -29,10 +29,12 @@ pub(super) fn rejoin(
         width = display_width(line.text());
         match last {
             Some(last) if !starts_new_line(last.text(), line.text()) => {
-                repairs.note(Repair::Joined, line.span());
                 // Copying can drop the space at the end of a wrapped line.
                 if has_blank {
+                    super::note_join(last, &line, repairs);
                     last.push(&SpannedText::replaced(" ", line.slice(0..0).span()));
+                } else {
+                    repairs.note(Repair::Joined, line.span());
                 }
                 last.push(&line);
             }

@@ -10,7 +10,7 @@ mod defaults;
 mod expressions;
 mod moves;
 mod nodes;
-mod primitives;
+pub(super) mod primitives;
 mod replay;
 mod roles;
 mod settings;

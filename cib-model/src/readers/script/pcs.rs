@@ -3,14 +3,13 @@
 mod preconditions;
 
 use super::Run;
-use crate::facts;
 use crate::facts::command_forms::ToolReleases;
 use crate::readers::calls::pcs_arguments::Arguments;
 use crate::readers::calls::{Effect, Program};
 use crate::readers::document::Invocation;
 use crate::readers::draft::values::is_listed;
 use crate::readers::draft::{Element, SpannedText};
-use crate::readers::pcs::{apply_to, check_arguments, parse_move};
+use crate::readers::pcs::{agents_of_type, apply_to, check_arguments, parse_move};
 use crate::readers::store::refusal::{
     self, Outcome, USE_A_COPY, acts_on_cluster, missing, refuse, unsupported,
 };
@@ -235,10 +234,11 @@ fn full_agent_name(agent: &SpannedText) -> Outcome<SpannedText> {
     if agent.text().contains(':') {
         return Ok(agent.clone());
     }
-    let names = ["heartbeat", "pacemaker"].map(|it| format!("ocf:{it}:{}", agent.text()));
-    let mut known = names.iter().filter(|name| facts::agent(name).is_some());
-    match (known.next(), known.next()) {
-        (Some(name), None) => Ok(SpannedText::replaced(name.as_str(), agent.span())),
+    match agents_of_type(agent.text())[..] {
+        [(provider, kind)] => Ok(SpannedText::replaced(
+            format!("ocf:{provider}:{kind}").as_str(),
+            agent.span(),
+        )),
         _ => refuse(
             agent.span(),
             "the provider of the agent is unknown or ambiguous",

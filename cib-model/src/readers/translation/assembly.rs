@@ -4,7 +4,7 @@ use super::{Translation, early_references, remarks, setup};
 use crate::cib::gap::Gap;
 use crate::facts;
 use crate::readers::calls::Program;
-use crate::readers::document::{Contents, Part};
+use crate::readers::document::{Branches, Contents, Part};
 use crate::readers::draft::{Alteration, Draft, DraftKind, Mistake, Repair, Repairs};
 use crate::readers::parts::Outline;
 use crate::readers::skipped::Reason;
@@ -29,7 +29,7 @@ pub(super) fn translate(source: &SourceFile, variants: Vec<Contents>) -> Transla
     let mut notes = Draft::empty();
     let mut drafts = Vec::new();
     let mut blocks = Vec::new();
-    let mut branches = Vec::new();
+    let mut branches = Branches::default();
     let mut corosync = Vec::new();
     let mut secrets = Vec::new();
     let is_template = variants.len() > 1;
@@ -42,6 +42,7 @@ pub(super) fn translate(source: &SourceFile, variants: Vec<Contents>) -> Transla
     let mut needs_old_pcs = true;
     for mut contents in variants {
         contents.assign_pcs_releases();
+        contents.branches.sort();
         secrets.extend(secret_values(&contents));
         drafts.extend(read(source, &mut contents, &mut notes));
         notes
@@ -101,7 +102,7 @@ pub(super) fn translate(source: &SourceFile, variants: Vec<Contents>) -> Transla
     notes.mistakes.stable_sort_by_key(|(_, error)| error.span);
     notes.mistakes.dedup_by_key(|(_, error)| error.span);
     notes.statements.dedup();
-    branches.sort_unstable();
+    branches.sort();
     blocks.sort_unstable();
     blocks.dedup();
 
@@ -344,6 +345,7 @@ fn read_parts(
         is_guide: contents.is_guide,
         is_structured: contents.is_structured,
         call_texts: &contents.call_texts,
+        may_exclude: &|one, other| contents.branches.may_exclude(one, other),
     };
     let mut tools = [
         (Language::Crm, crmsh::read(&crm, &file, repairs)),

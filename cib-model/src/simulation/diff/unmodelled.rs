@@ -51,8 +51,8 @@ impl<'f> Found<'f> {
 /// Returns the unmodelled settings that change. `ignored` has the patterns of [`DiffOptions::ignored`](super::DiffOptions::ignored).
 ///
 /// The settings of a resource that is added or removed do not count, because it has no other behavior to compare with.
-pub(super) fn find<'c>(
-    clusters: [&Cluster<'c>; 2],
+pub(super) fn find(
+    clusters: [&Cluster<'_>; 2],
     changes: &[Change],
     ignored: &[String],
 ) -> Vec<Unmodelled> {

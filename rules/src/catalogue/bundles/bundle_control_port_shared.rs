@@ -58,7 +58,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let apart = anti_colocated_pairs(cluster);
+    let apart = anti_colocated_pairs(cx);
     let mut taken: HashMap<i64, &ClusterResource<'_>> = HashMap::new();
     for (resource, bundle) in cluster.bundles() {
         let Some(network) = bundle
@@ -110,14 +110,10 @@ fn check(cx: &mut Context<'_>) {
 }
 
 /// Returns the pairs of resources that colocations keep on different nodes, in both orders.
-fn anti_colocated_pairs<'c>(cluster: &Cluster<'c>) -> HashSet<(&'c str, &'c str)> {
-    let bans = cluster.cib.colocations().filter(|colocation| {
-        let score = colocation.score.as_ref().and_then(|score| score.get().ok());
-        score.is_some_and(Score::is_ban)
-    });
-    let pairs =
-        bans.filter_map(|it| Some((it.rsc.as_ref()?.as_str(), it.with_rsc.as_ref()?.as_str())));
-    pairs
+fn anti_colocated_pairs<'c>(cx: &Context<'c>) -> HashSet<(&'c str, &'c str)> {
+    cx.colocations()
+        .filter(|pair| pair.score.is_some_and(Score::is_ban))
+        .map(|pair| (pair.dependent.resource.id(), pair.primary.resource.id()))
         .flat_map(|(one, other)| [(one, other), (other, one)])
         .collect()
 }

@@ -63,19 +63,11 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for colocation in cluster.cib.colocations() {
-        let (Some(name), Some(with)) = (&colocation.rsc, &colocation.with_rsc) else {
+    for pair in cx.colocations() {
+        let (dependent, primary) = (pair.dependent.resource, pair.primary.resource);
+        if !dependent.is_clone() || !primary.is_clone() {
             continue;
-        };
-
-        let clone = |name: &str| {
-            cluster
-                .resource(name)
-                .filter(|resource| resource.is_clone())
-        };
-        let (Some(dependent), Some(primary)) = (clone(name.as_str()), clone(with.as_str())) else {
-            continue;
-        };
+        }
         let Some((true, interleave)) = cluster.meta_flag(dependent, "interleave") else {
             continue;
         };
@@ -95,7 +87,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(primary.id())
         );
         cx.report(
-            Finding::for_resource(dependent, name.span(), message)
+            Finding::for_resource(dependent, pair.dependent.name.span(), message)
                 .related(interleave.value.span(), "interleaved")
                 .related(primary.span(), format!("{other} per node"))
                 .help("set the same `clone-node-max` on both clones, or remove `interleave`"),

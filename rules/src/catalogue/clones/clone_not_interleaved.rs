@@ -1,8 +1,7 @@
 //! `clone-not-interleaved`: a clone is ordered after another clone, but is not interleaved
 
 use cib_model::change::{Change, ChangeTarget};
-use cib_model::cib::Order;
-use cib_model::value::{Boolean, Scalar as _, Score};
+use cib_model::cluster::{OrderKind, OrderedAction, Ordering};
 use foldhash::{HashSet, HashSetExt as _};
 
 use crate::prelude::*;
@@ -65,34 +64,31 @@ pub(crate) const TRAITS: Traits = Traits {
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let mut reported = HashSet::new();
-    let before_interleaved: HashSet<_> = cluster
-        .cib
-        .orders()
-        .filter_map(|order| {
-            let then = cluster.resource(order.then.as_ref()?.as_str())?;
-            let (is_interleaved, _) = cluster.meta_flag(then, "interleave")?;
-            (is_interleaved && then.is_clone() && waits_for_all_instances(order))
-                .then_some(order.first.as_ref()?.as_str())
-        })
+    let steps = cx.written_orderings();
+    let steps: Vec<_> = steps
+        .iter()
+        .filter(|step| waits_for_all_instances(step))
+        .collect();
+    let is_interleaved = |then: &OrderedAction<'_, '_>| {
+        let flag = cluster.meta_flag(then.resource, "interleave");
+        then.resource.is_clone() && flag.is_some_and(|(is_set, _)| is_set)
+    };
+    let before_interleaved: HashSet<_> = steps
+        .iter()
+        .filter(|step| step.then.iter().any(is_interleaved))
+        .flat_map(|step| step.first.iter().map(|first| first.resource.id()))
         .collect();
 
-    for order in cluster.cib.orders() {
-        let (Some(first), Some(then)) = (&order.first, &order.then) else {
-            continue;
-        };
-
-        let clone = |name: &str| {
-            cluster
-                .resource(name)
-                .filter(|resource| resource.is_clone())
-        };
-        let (Some(before), Some(clone)) = (clone(first.as_str()), clone(then.as_str())) else {
-            continue;
-        };
-
-        let needs_all =
-            waits_for_all_instances(order) && cluster.meta_of(before, "clone-min").is_none();
-        if !needs_all
+    let needs_all = |first: &&OrderedAction<'_, '_>| {
+        first.resource.is_clone() && cluster.meta_of(first.resource, "clone-min").is_none()
+    };
+    let waiting = steps.iter().filter_map(|step| {
+        let before = step.first.iter().find(needs_all)?.resource;
+        Some(step.then.iter().map(move |then| (before, then)))
+    });
+    for (before, then) in waiting.flatten() {
+        let clone = then.resource;
+        if !clone.is_clone()
             || cluster.meta_of(clone, "interleave").is_some()
             || !reported.insert(clone.id())
         {
@@ -108,7 +104,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(before.id())
         );
         cx.report(
-            Finding::for_resource(clone, then.span(), message)
+            Finding::for_resource(clone, then.named, message)
                 .severity(if before_interleaved.contains(clone.id()) {
                     Severity::Warning
                 } else {
@@ -125,14 +121,10 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Returns whether the order is mandatory and waits for all instances.
-fn waits_for_all_instances(order: &Order<'_>) -> bool {
-    let kind = order.kind.as_ref();
-    let score = order.score.as_ref().and_then(|score| score.get().ok());
-    let is_mandatory = match kind {
-        Some(kind) => kind.as_str() == "Mandatory",
-        None => score.is_none_or(|score| score > Score::ZERO),
-    };
-    let any = order.require_all.as_ref();
-    is_mandatory && any.is_none_or(|all| Boolean::read(all.as_str()) == Ok(true))
+/// Returns whether a step is mandatory and waits for all instances.
+fn waits_for_all_instances(step: &Ordering<'_, '_>) -> bool {
+    let require_all = step.order.require_all.as_ref();
+    step.kind == OrderKind::Mandatory
+        && step.needs_all
+        && require_all.is_none_or(|all| all.get() == Ok(true))
 }

@@ -3,6 +3,7 @@
 use cib_model::Version;
 use cib_model::analysis::UpgradeEffect;
 
+use crate::assumptions::Premise;
 use crate::finding::{Finding, Subject};
 use crate::prelude::*;
 
@@ -83,6 +84,7 @@ fn check(cx: &mut Context<'_>) {
         cx.report(
             Finding::new(subject, option.name.span(), message)
                 .severity(severity)
+                .rests_on(cx, &[Premise::Pacemaker2])
                 .removal_help(option.name.as_str(), option.retired.instead)
                 .fix(Fix::new(Safety::Unsafe, format!("remove {old}"), edits)),
         );

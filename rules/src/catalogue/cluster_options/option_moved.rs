@@ -5,6 +5,7 @@ use cib_model::change::{Change, ChangeTarget};
 use cib_model::cib::AttributeSet;
 use cib_model::{Cluster, Version};
 
+use crate::assumptions::Premise;
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -85,7 +86,7 @@ struct Destination<'c> {
 fn check(cx: &mut Context<'_>) {
     for option in cx.retired_options() {
         if let Some(destination) = Destination::for_retired_option(cx.cluster, &option) {
-            let finding = finding(&option, &destination);
+            let finding = finding(&option, &destination).rests_on(cx, &[Premise::Pacemaker2]);
             cx.report(add_changes(cx.cluster, finding, &option, &destination));
         }
     }

@@ -5,6 +5,7 @@ use cib_model::cib::NvPair;
 use cib_model::value::Duration;
 use cib_model::{Version, facts};
 
+use crate::assumptions::Premise;
 use crate::prelude::*;
 use crate::shared::timeouts::TimeoutAdvice;
 use crate::shared::watchdog::watchdog_option;
@@ -76,7 +77,7 @@ fn check(cx: &mut Context<'_>) {
             .to
             .filter(|_| option.retired.section.is_none());
         if let Some(new) = renamed {
-            let finding = finding(cx, &option, new);
+            let finding = finding(cx, &option, new).rests_on(cx, &[Premise::Pacemaker2]);
             cx.report(finding);
         }
     }

@@ -1,7 +1,7 @@
 //! `colocation-with-itself`: a colocation combines a resource with itself
 
 use cib_model::cib::{Attr, Colocation};
-use cib_model::value::{IdRef, Role, Scalar as _, Score};
+use cib_model::value::{IdRef, Role, Score};
 use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 
 use crate::prelude::*;
@@ -96,16 +96,18 @@ fn finding(
     other: &Attr<'_, IdRef>,
 ) -> Finding {
     let id = colocation.id();
-    let is = |role: &Option<Attr<'_, Role>>, wanted| {
-        role.as_ref()
-            .is_some_and(|role| Role::read(role.as_str()) == Ok(wanted))
-    };
-    let one = &colocation.rsc_role;
-    let with = &colocation.with_rsc_role;
+    let roles = colocation
+        .ends()
+        .map(|ends| ends.map(|(_, role)| role?.get().ok()));
     let score = colocation.score.as_ref().and_then(|score| score.get().ok());
     let kills = score.is_some_and(Score::is_ban)
-        && ((is(one, Role::Promoted) && is(with, Role::Unpromoted))
-            || (is(one, Role::Unpromoted) && is(with, Role::Promoted)));
+        && matches!(
+            roles,
+            Some(
+                [Some(Role::Promoted), Some(Role::Unpromoted)]
+                    | [Some(Role::Unpromoted), Some(Role::Promoted)]
+            )
+        );
     let then = if kills {
         "the scheduler crashes"
     } else if name == other {

@@ -2,7 +2,7 @@
 
 use cib_model::Cluster;
 use cib_model::analysis::{ApartReason, Need, NeedOrder, NeedPlace, Uncolocated};
-use cib_model::cluster::ClusterResource;
+use cib_model::cluster::{ClusterResource, OrderedAction};
 use cib_model::value::Score;
 use foldhash::HashSet;
 
@@ -171,9 +171,14 @@ fn direction<'c>(cx: &Context<'c>, apart: &Uncolocated<'c, 'c>) -> Dependency<'c
     let mut dependent = apart.partners.dependent;
     let mut provider = apart.partners.provider;
     if let ApartReason::Ordered(span) = apart.reason
-        && let Some(first) = order_at(cx, span).and_then(|order| order.first.as_ref())
-        && let Some(first) = cluster.resource(first.as_str())
-        && cluster.outermost(first).is(&cluster.outermost(dependent))
+        && let Some(steps) = order_at(cx, span).and_then(|order| cluster.orderings_of(order))
+        && steps.iter().any(|step| {
+            let has = |side: &[OrderedAction<'_, '_>], resource| {
+                let outermost = cluster.outermost(resource);
+                side.iter().any(|it| cluster.outermost(it.resource).is(&outermost))
+            };
+            !step.is_inverse && has(&step.first, dependent) && has(&step.then, provider)
+        })
         // The instances of a clone cannot follow a single resource.
         && !cluster.outermost(provider).is_clone()
     {

@@ -1,7 +1,7 @@
 //! `profile-colocation-differs`: a colocation is missing, or not as the profile recommends
 
-use cib_model::cib::{Attr, Colocation};
-use cib_model::cluster::ClusterResource;
+use cib_model::cib::Attr;
+use cib_model::cluster::{ClusterResource, ColocatedPair};
 use cib_model::facts::{AdvisedConstraint, ConstraintKind};
 use cib_model::value::{Integer, Role, Scalar as _};
 use foldhash::{HashMap, HashMapExt as _, HashSet};
@@ -71,17 +71,13 @@ fn check(cx: &mut Context<'_>) {
         return;
     };
 
-    let mut by_first: HashMap<&str, Vec<&Colocation<'_>>> = HashMap::new();
-    for colocation in cluster.cib.colocations() {
-        if let Some(rsc) = &colocation.rsc {
-            by_first.entry(rsc.as_str()).or_default().push(colocation);
-        }
+    let mut by_first: HashMap<&str, Vec<ColocatedPair<'_, '_>>> = HashMap::new();
+    for pair in cx.colocations() {
+        by_first
+            .entry(pair.dependent.resource.id())
+            .or_default()
+            .push(pair);
     }
-
-    let has_sets = cluster
-        .cib
-        .colocations()
-        .any(|it| !it.resource_sets.is_empty());
 
     for advice in recommendations.constraints(ConstraintKind::Colocation) {
         let all = |whose: &[&str]| -> Vec<ClusterResource<'_>> {
@@ -101,15 +97,10 @@ fn check(cx: &mut Context<'_>) {
             .iter()
             .filter_map(|it| by_first.get(it.id()))
             .flatten()
-            .filter(|colocation| {
-                colocation
-                    .with_rsc
-                    .as_ref()
-                    .is_some_and(|with| others.contains(with.as_str()))
-            })
+            .filter(|pair| others.contains(pair.primary.resource.id()))
             .collect();
         // With several addresses, it is unclear which one is meant: one colocation is enough.
-        if found.is_empty() && !has_sets {
+        if found.is_empty() {
             let message = format!(
                 "the colocation of {} with {} is missing, which the profile `{}` recommends ({})",
                 quote_value(first.id()),
@@ -129,8 +120,8 @@ fn check(cx: &mut Context<'_>) {
             cx.report(Finding::new(subject, first.span(), message).help(help));
         }
 
-        for colocation in found {
-            cx.report_if(check_colocation(&advice, colocation));
+        for pair in found {
+            cx.report_if(check_colocation(&advice, pair));
         }
     }
 }
@@ -138,8 +129,9 @@ fn check(cx: &mut Context<'_>) {
 /// Returns a finding if an existing colocation differs from the recommendation.
 fn check_colocation(
     advice: &Recommendation<AdvisedConstraint>,
-    colocation: &Colocation<'_>,
+    pair: &ColocatedPair<'_, '_>,
 ) -> Option<Finding> {
+    let colocation = pair.colocation;
     let id = colocation.id.as_ref();
     let subject = Subject::new("rsc_colocation", id.map_or("", Attr::as_str));
     let asks = format!(
@@ -166,20 +158,23 @@ fn check_colocation(
     }
 
     let wanted = advice.row.with_role?;
-    let role = colocation.with_rsc_role.as_ref();
-    let is = role.and_then(|role| role.get().ok());
-    if is.is_some_and(|role| role == Role::Promoted) {
+    if pair.primary.role == Some(Role::Promoted) {
         return None;
     }
 
-    let with = colocation.with_rsc.as_ref()?;
+    let (role, with) = (colocation.with_rsc_role.as_ref(), pair.primary.name);
     let span = role.map_or(with.span(), Attr::span);
     let asks = asks.replace("{}", &quote_value(wanted));
     let message = format!(
         "the colocation applies to any instance of {}: {asks}",
         quote_value(with.as_str())
     );
-    let help = format!("set `with-rsc-role` to {}; see {see}", quote_value(wanted));
+    let attribute = if colocation.resource_sets.is_empty() {
+        "`with-rsc-role`"
+    } else {
+        "the `role` of its resource set"
+    };
+    let help = format!("set {attribute} to {}; see {see}", quote_value(wanted));
     Some(Finding::new(subject, span, message).help(help))
 }
 

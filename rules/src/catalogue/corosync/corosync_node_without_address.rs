@@ -1,7 +1,9 @@
 //! `corosync-node-without-address`: a node without an address
 
+use cib_model::corosync::{Member, Transport};
+
 use crate::prelude::*;
-use crate::shared::corosync::corosync_confs;
+use crate::shared::corosync::{ConfFile, corosync_confs};
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-node-without-address",
@@ -9,10 +11,10 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A node in corosync.conf has no `ring0_addr`",
-    why: "Every node needs at least `ring0_addr`. If a node has no address at all, corosync \
-          starts without it: the node is not a member, and its vote does not count. If \
-          `ring0_addr` is empty, corosync refuses to start.",
+    summary: "A node in corosync.conf has no usable address",
+    why: "If a node has no address at all, corosync starts without it: the node is not a member, and its vote does \
+          not count. If an address is empty, corosync refuses to start. With the transport `knet`, any link will do for \
+          a node that has a `name`. Otherwise, and in corosync 2, the node needs `ring0_addr`.",
     remedy: "Set `ring0_addr` to the address at which the other nodes reach this node, or remove the node from \
           the list. Change the address of a node only while the whole cluster is stopped.",
     references: &[references::COROSYNC_CONF, references::VOTEQUORUM],
@@ -93,6 +95,13 @@ fn check(cx: &mut Context<'_>) {
             if member.value("ring0_addr").is_some() {
                 continue;
             }
+            // `corosync-links-uneven` reports a link that only some nodes have.
+            if conf.transport() == Transport::Knet && !links.is_empty() {
+                if member.name().is_none() {
+                    cx.report(unidentified_node(conf, &member));
+                }
+                continue;
+            }
 
             let message = format!(
                 "the node {} has no `ring0_addr`: its vote does not count",
@@ -105,4 +114,16 @@ fn check(cx: &mut Context<'_>) {
             );
         }
     }
+}
+
+/// Reports a node that cannot find itself in the list (`find_local_node` in corosync's `exec/totemconfig.c`).
+fn unidentified_node(conf: &ConfFile<'_>, member: &Member<'_, '_>) -> Finding {
+    let message = format!(
+        "the node {} has neither `name` nor `ring0_addr`: corosync refuses to start on it",
+        quote_value(member.label())
+    );
+    Finding::for_corosync_node(conf, member, member.span(), message)
+        .severity(Severity::Error)
+        .help("set `name` to the output of `uname -n` on the node")
+        .edits_settings(&["nodelist.node.name"])
 }

@@ -75,7 +75,8 @@ fn check(cx: &mut Context<'_>) {
         let message =
             "corosync has only one link between the nodes: one network failure splits the cluster";
         let finding = Finding::new(Subject::new("nodelist", ""), list.span, message);
-        let help = "give every node a `ring1_addr` on a second network";
+        let free = u32::from(members[0].value("ring0_addr").is_some());
+        let help = format!("give every node a `ring{free}_addr` on a second network");
         cx.report(finding.in_file(conf.file).help(help));
     }
 }

@@ -1,9 +1,10 @@
 //! `colocation-with-group-apart`: a colocation with a group whose members may run on different nodes
 
-use cib_model::cib::{Attr, Colocation, Setting};
-use cib_model::cluster::ResourceElement;
+use cib_model::Cluster;
+use cib_model::cib::Setting;
+use cib_model::cluster::{ClusterResource, ResourceElement};
 use cib_model::value::{Boolean, Scalar as _, Score};
-use cib_model::{Cluster, Span};
+use foldhash::HashSet;
 
 use crate::prelude::*;
 
@@ -59,61 +60,38 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for colocation in cluster.cib.colocations() {
-        let id = colocation.id();
-        for (name, place) in mandatory_primaries(colocation) {
-            let Some(setting) = collocated_false_setting(cluster, name) else {
-                continue;
-            };
-
-            let message = format!(
-                "the colocation {} has no effect: the members of the group {} need not run together",
-                quote_value(id),
-                quote_value(name)
-            );
-            cx.report(
-                Finding::new(Subject::new("rsc_colocation", id), place, message)
-                    .related(setting.value.span(), "members need not run together")
-                    .help(
-                        "name the member that matters, or remove `collocated=false` from the group",
-                    ),
-            );
+    let mut reported = HashSet::default();
+    for pair in cx
+        .colocations()
+        .filter(|pair| pair.score == Some(Score::INFINITY))
+    {
+        let (group, place) = (pair.primary.resource, pair.primary.name.span());
+        let Some(setting) = collocated_false_setting(cluster, group) else {
+            continue;
+        };
+        if !reported.insert(place) {
+            continue;
         }
+
+        let id = pair.colocation.id();
+        let message = format!(
+            "the colocation {} has no effect: the members of the group {} need not run together",
+            quote_value(id),
+            quote_value(group.id())
+        );
+        cx.report(
+            Finding::new(Subject::new("rsc_colocation", id), place, message)
+                .related(setting.value.span(), "members need not run together")
+                .help("name the member that matters, or remove `collocated=false` from the group"),
+        );
     }
 }
 
-/// Returns the primaries of a mandatory colocation: the resources that others must run with.
-fn mandatory_primaries<'c>(colocation: &'c Colocation<'c>) -> Vec<(&'c str, Span)> {
-    let is_infinite = |score: Option<&Attr<'_, Score>>| {
-        score.and_then(|score| score.get().ok()) == Some(Score::INFINITY)
-    };
-    let own = colocation.score.as_ref();
-    let mut partners = Vec::new();
-    if let Some(name) = colocation.with_rsc.as_ref().filter(|_| is_infinite(own)) {
-        partners.push((name.as_str(), name.span()));
-    }
-
-    for set in &colocation.resource_sets {
-        // Within a set, each member runs with the one before it.
-        let mut members: Vec<_> = set
-            .references
-            .iter()
-            .filter_map(|member| member.id.as_ref())
-            .map(|id| (id.as_str(), id.span()))
-            .collect();
-        let sequential = set.sequential.as_ref();
-        let is_chain = sequential.is_none_or(|it| Boolean::read(it.as_str()) != Ok(false));
-        members.pop();
-        if is_chain && is_infinite(set.score.as_ref().or(own)) {
-            partners.extend(members);
-        }
-    }
-    partners
-}
-
-/// Returns the `collocated=false` setting of the group with this id, if it applies unconditionally.
-fn collocated_false_setting<'c>(cluster: &Cluster<'c>, name: &str) -> Option<Setting<'c>> {
-    let group = cluster.resource(name)?;
+/// Returns the `collocated=false` setting of a group, if it applies unconditionally.
+fn collocated_false_setting<'c>(
+    cluster: &Cluster<'c>,
+    group: &ClusterResource<'c>,
+) -> Option<Setting<'c>> {
     let ResourceElement::Group(_) = group.element else {
         return None;
     };

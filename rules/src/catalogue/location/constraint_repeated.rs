@@ -151,9 +151,10 @@ fn location_key<'c>(location: &'c Location<'c>) -> Option<LocationKey<'c>> {
     let looks = location.resource_discovery.as_ref();
     let always = looks.is_none_or(|looks| looks.as_str().eq_ignore_ascii_case("always"));
     let node = location.node.as_ref()?.as_str().to_ascii_lowercase();
-    let role = location.role.as_ref().and_then(|role| role.get().ok());
+    let (resource, role) = location.only_reference()?;
+    let role = role.and_then(|role| role.get().ok());
     let role = role.filter(|role| !matches!(role, Role::Started | Role::Unpromoted));
-    let key = (location.rsc.as_ref()?.as_str(), node, role, always);
+    let key = (resource.as_str(), node, role, always);
     location.lifetime.is_none().then_some(key)
 }
 
@@ -161,15 +162,9 @@ type ColocationKey<'c> = ([&'c str; 2], [Option<Role>; 2], Option<&'c str>);
 
 /// Returns the key on which simple colocations are duplicates: resources, roles and node attribute.
 fn colocation_key<'c>(colocation: &'c Colocation<'c>) -> Option<ColocationKey<'c>> {
-    let role = |role: &Option<Attr<'_, Role>>| {
-        let role = role.as_ref().and_then(|role| role.get().ok());
-        role.filter(|role| *role != Role::Started)
-    };
-    let ends = [
-        colocation.rsc.as_ref()?.as_str(),
-        colocation.with_rsc.as_ref()?.as_str(),
-    ];
-    let roles = [role(&colocation.rsc_role), role(&colocation.with_rsc_role)];
+    let references = colocation.ends()?;
+    let ends = references.map(|(name, _)| name.as_str());
+    let roles = references.map(|(_, role)| role?.get().ok().filter(|role| *role != Role::Started));
     let attribute = colocation.node_attribute.as_ref().map(Attr::as_str);
     colocation
         .lifetime

@@ -74,10 +74,12 @@ fn check(cx: &mut Context<'_>) {
     }
 
     for location in cluster.cib.locations() {
-        let Some(name) = &location.rsc else { continue };
         for rule in &location.rules {
             let Some(role) = &rule.role else { continue };
-            if never_has_role(cluster, name, role.as_str(), false) {
+            let mut names = location.references().map(|(name, _)| name);
+            if let Some(name) =
+                names.find(|name| never_has_role(cluster, name, role.as_str(), false))
+            {
                 let id = location.id();
                 cx.report(finding(
                     "rsc_location",

@@ -99,12 +99,10 @@ fn check(cx: &mut Context<'_>) {
 /// Returns the key (resource, node, whether only for the promoted role) and the score of a simple location constraint.
 fn key_and_score<'c>(location: &'c Location<'c>) -> Option<((&'c str, String, bool), Score)> {
     let score = location.score.as_ref()?.get().ok()?;
-    let role = location.role.as_ref().and_then(|role| role.get().ok());
+    // A ban for one of several resources is a deliberate exception.
+    let (resource, role) = location.only_reference()?;
+    let role = role.and_then(|role| role.get().ok());
     let node = location.node.as_ref()?.as_str().to_ascii_lowercase();
-    let key = (
-        location.rsc.as_ref()?.as_str(),
-        node,
-        role == Some(Role::Promoted),
-    );
+    let key = (resource.as_str(), node, role == Some(Role::Promoted));
     (location.lifetime.is_none() && role != Some(Role::Stopped)).then_some((key, score))
 }

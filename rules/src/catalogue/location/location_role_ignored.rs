@@ -59,7 +59,11 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     for location in cx.cluster.cib.locations() {
-        let (Some(role), false) = (&location.role, location.rules.is_empty()) else {
+        let role = location
+            .role
+            .as_ref()
+            .or_else(|| location.references().find_map(|(_, role)| role));
+        let (Some(role), false) = (role, location.rules.is_empty()) else {
             continue;
         };
 

@@ -62,8 +62,8 @@ fn check(cx: &mut Context<'_>) {
     let mut first: HashMap<&str, &Location<'_>> = HashMap::new();
     let mut reported = HashSet::new();
     for location in cluster.cib.locations() {
-        let (Some(name), Some(node), Some(score)) =
-            (&location.rsc, &location.node, &location.score)
+        let (Some((name, _)), Some(node), Some(score)) =
+            (location.only_reference(), &location.node, &location.score)
         else {
             continue;
         };

@@ -61,43 +61,38 @@ fn check(cx: &mut Context<'_>) {
         .cib
         .locations()
         .filter(|it| has_discovery(it, "exclusive"))
-        .filter_map(resource_and_node)
+        .flat_map(resources_and_node)
         .collect();
 
-    for location in cluster.cib.locations() {
-        let Some(discovery) = &location.resource_discovery else {
-            continue;
-        };
-        let (Some(name), Some(node)) = (&location.rsc, &location.node) else {
+    for location in cluster
+        .cib
+        .locations()
+        .filter(|it| has_discovery(it, "never"))
+    {
+        let node = location
+            .node
+            .as_ref()
+            .and_then(|node| cluster.node(node.as_str()));
+        let (Some(discovery), Some(node)) = (&location.resource_discovery, node) else {
             continue;
         };
 
+        let is_allowed = |name: &&str| {
+            let meant = cluster.resolve_constraint_target(name);
+            let first = meant.as_ref().and_then(|meant| meant.resources().first());
+            let primitive = first.and_then(|resource| cluster.first_primitive(resource));
+            primitive.is_some_and(|of| cluster.placement(of, node).is_allowed() == Some(true))
+        };
         // If several constraints cover the node, `exclusive` takes precedence.
-        let is_outdone =
-            resource_and_node(location).is_some_and(|place| exclusive.contains(&place));
-        if !has_discovery(location, "never") || is_outdone {
-            continue;
-        }
-        let (Some(node), Some(meant)) = (
-            cluster.node(node.as_str()),
-            cluster.resolve_constraint_target(name.as_str()),
-        ) else {
+        let unprobed = resources_and_node(location).filter(|place| !exclusive.contains(place));
+        let Some(name) = unprobed.map(|(name, _)| name).find(is_allowed) else {
             continue;
         };
-
-        let first = meant.resources().first();
-        let primitive = first.and_then(|resource| cluster.first_primitive(resource));
-        let Some(placement) = primitive.map(|of| cluster.placement(of, node)) else {
-            continue;
-        };
-        if placement.is_allowed() != Some(true) {
-            continue;
-        }
 
         let id = location.id();
         let message = format!(
             "the resource {} may run on {}, but is never probed there: it can run twice",
-            quote_value(name.as_str()),
+            quote_value(name),
             quote_value(&node.name)
         );
         let subject = Subject::new("rsc_location", id);
@@ -113,8 +108,8 @@ fn has_discovery(location: &Location<'_>, how: &str) -> bool {
     discovery.is_some_and(|discovery| discovery.as_str().eq_ignore_ascii_case(how))
 }
 
-/// Returns the resource id and the lower-case node name of a location constraint.
-fn resource_and_node<'c>(location: &'c Location<'c>) -> Option<(&'c str, String)> {
-    let node = location.node.as_ref()?.as_str().to_ascii_lowercase();
-    Some((location.rsc.as_ref()?.as_str(), node))
+/// Returns each resource id of a location constraint, with the name of its node in lower case.
+fn resources_and_node<'c>(location: &'c Location<'c>) -> impl Iterator<Item = (&'c str, String)> {
+    let names = location.references().map(|(name, _)| name.as_str());
+    names.filter_map(|name| Some((name, location.node.as_ref()?.as_str().to_ascii_lowercase())))
 }

@@ -91,8 +91,10 @@ fn check(cx: &mut Context<'_>) {
             .collect();
         let attribute = row.with.first().copied().unwrap_or_default();
         let found = cluster.cib.locations().find_map(|location| {
-            let rsc = location.rsc.as_ref();
-            let is_for = names.is_empty() || rsc.is_some_and(|rsc| names.contains(rsc.as_str()));
+            let is_for = names.is_empty()
+                || location
+                    .references()
+                    .any(|(name, _)| names.contains(name.as_str()));
             let rule = location
                 .rules
                 .iter()

@@ -57,6 +57,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    reports_conflict: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for stranded in cx.resources_without_node() {

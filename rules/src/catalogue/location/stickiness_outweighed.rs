@@ -74,7 +74,7 @@ fn check(cx: &mut Context<'_>) {
     let preferences = cluster.cib.locations().filter_map(|location| {
         let id = location.id.as_ref()?.as_str();
         let score = location.score.as_ref()?;
-        let resource = cluster.resource(location.rsc.as_ref()?.as_str())?;
+        let resource = cluster.resource(location.references().next()?.0.as_str())?;
         let stickiness = Score::read(
             cluster
                 .meta_of(resource, "resource-stickiness")?

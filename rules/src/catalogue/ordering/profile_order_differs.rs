@@ -1,10 +1,9 @@
 //! `profile-order-differs`: an order constraint is missing, or not as the profile recommends
 
-use cib_model::cib::{Attr, Order};
-use cib_model::cluster::ClusterResource;
+use cib_model::cib::Attr;
+use cib_model::cluster::{ClusterResource, OrderAction, OrderKind, OrderedAction, Ordering};
 use cib_model::facts::ConstraintKind;
 use cib_model::internal::hides_set_order;
-use cib_model::value::{Boolean, Scalar as _};
 use foldhash::HashSet;
 
 use crate::prelude::*;
@@ -75,6 +74,7 @@ fn check(cx: &mut Context<'_>) {
         return;
     };
 
+    let steps = cx.written_orderings();
     for advice in recommendations.constraints(ConstraintKind::Order) {
         let all = |whose: &[&str]| -> Vec<ClusterResource<'_>> {
             whose
@@ -97,18 +97,12 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
 
-        let is_of = |attr: &Option<Attr<'_, _>>, ids: &HashSet<String>| {
-            attr.as_ref()
-                .is_some_and(|id: &Attr<'_, cib_model::value::IdRef>| ids.contains(id.as_str()))
+        let has = |side: &[OrderedAction<'_, '_>], ids: &HashSet<String>| {
+            side.iter().any(|action| ids.contains(action.resource.id()))
         };
-        let mut orders = cluster.cib.orders();
-        let found = orders.find(|order| is_of(&order.first, &firsts) && is_of(&order.then, &thens));
-        let has_sets = || {
-            cluster
-                .cib
-                .orders()
-                .any(|order| !order.resource_sets.is_empty())
-        };
+        let found = steps
+            .iter()
+            .find(|step| has(&step.first, &firsts) && has(&step.then, &thens));
         let given = &advice.row.given;
         let asks = format!(
             "the profile `{}` recommends kind {}, from its start to the stop of the other, not symmetrical ({})",
@@ -121,8 +115,8 @@ fn check(cx: &mut Context<'_>) {
             source_url(given)
         );
         match found {
-            Some(order) if is_optional_stop(order) => {}
-            Some(order) => {
+            Some(step) if is_optional_stop(step) => {}
+            Some(Ordering { order, .. }) => {
                 let id = order.id.as_ref();
                 let subject = Subject::new("rsc_order", id.map_or("", Attr::as_str));
                 let span = id.map_or(order.place.tag, Attr::span);
@@ -130,7 +124,6 @@ fn check(cx: &mut Context<'_>) {
                     format!("the order constraint differs from the recommendation: {asks}");
                 cx.report(Finding::new(subject, span, message).help(help));
             }
-            None if has_sets() => {}
             None => {
                 let subject = Subject::new("primitive", first.id());
                 let message = format!(
@@ -143,23 +136,17 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Returns whether the order is an optional, asymmetrical "start, then stop".
-fn is_optional_stop(order: &Order<'_>) -> bool {
-    let is = |attr: &Option<Attr<'_>>, text| attr.as_ref().is_some_and(|it| it.as_str() == text);
-    let is_start = order
-        .first_action
-        .as_ref()
-        .is_none_or(|it| it.as_str() == "start");
-    let symmetrical = order
-        .symmetrical
-        .as_ref()
-        .map(|it| Boolean::read(it.as_str()));
-    let zero = order
-        .score
-        .as_ref()
-        .is_some_and(|score| score.as_str() == "0");
-    is_start
-        && is(&order.then_action, "stop")
-        && (is(&order.kind, "Optional") || (order.kind.is_none() && zero))
-        && symmetrical == Some(Ok(false))
+/// Returns whether a step is an optional, asymmetrical "start, then stop".
+fn is_optional_stop(step: &Ordering<'_, '_>) -> bool {
+    let symmetrical = step.order.symmetrical.as_ref();
+    step.kind == OrderKind::Optional
+        && step
+            .first
+            .iter()
+            .all(|first| first.action == OrderAction::Start)
+        && step
+            .then
+            .iter()
+            .all(|then| then.action == OrderAction::Stop)
+        && symmetrical.is_some_and(|it| it.get() == Ok(false))
 }

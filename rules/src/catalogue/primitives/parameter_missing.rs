@@ -107,6 +107,19 @@ fn check(cx: &mut Context<'_>) {
                 absent.iter().filter_map(|names| names.first().copied()),
             )
             .help(help);
+        if let Some(login) = cluster.possible_login(primitive) {
+            let login = quote_value(login);
+            let mut finding = finding.severity(Severity::Warning).uncertain().help(format!(
+                "check with `cib-lint --installed-agents` on a node that the agent supports {login}; otherwise set {names} on {id}"
+            ));
+            finding.message = format!(
+                "{}, unless a newer version accepts {login}",
+                finding.message
+            );
+            cx.report(parameters::mark_missing(cluster, &["password"], finding));
+            continue;
+        }
+
         let mut finding = lower_for_copy(finding, primitive, RULE.severity);
         let needed: Vec<_> = match common_alternative(&absent) {
             Some(common) => vec![common],

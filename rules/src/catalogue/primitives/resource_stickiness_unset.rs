@@ -69,8 +69,14 @@ fn check(cx: &mut Context<'_>) {
 
     let mut strongest: Vec<(&ClusterResource<'_>, Score, &Location<'_>)> = Vec::new();
     let mut places = HashMap::new();
-    for location in cluster.cib.locations() {
-        let Some((resource, score)) = failback_preference(cluster, location) else {
+    let locations = cluster.cib.locations();
+    for (location, (name, role)) in
+        locations.flat_map(|location| location.references().map(move |it| (location, it)))
+    {
+        let preference = role
+            .is_none()
+            .then(|| failback_preference(cluster, location, name.as_str()));
+        let Some((resource, score)) = preference.flatten() else {
             continue;
         };
 
@@ -125,9 +131,10 @@ fn check(cx: &mut Context<'_>) {
 fn failback_preference<'v, 'c>(
     cluster: &'v Cluster<'c>,
     location: &Location<'c>,
+    name: &str,
 ) -> Option<(&'v ClusterResource<'c>, Score)> {
     let score = location.score.as_ref()?.get().ok()?;
-    let resource = cluster.resource(location.rsc.as_ref()?.as_str())?;
+    let resource = cluster.resource(name)?;
     let node = location.node.as_ref()?;
     let is_there = cluster.nodes().is_none() || cluster.node(node.as_str()).is_some();
     let prefers = score > Score::ZERO && score < Score::INFINITY && is_there;
@@ -144,8 +151,7 @@ fn failback_preference<'v, 'c>(
         // Clone instances have a default stickiness.
         ResourceElement::Clone { .. } | ResourceElement::Bundle(_) => false,
     };
-    let always = location.lifetime.is_none() && location.role.is_none();
-    (prefers && moves && always && !may_stay()).then_some((resource, score))
+    (prefers && moves && location.lifetime.is_none() && !may_stay()).then_some((resource, score))
 }
 
 const STICKINESS: &str = "resource-stickiness";

@@ -1,8 +1,8 @@
 //! `guest-ordered-with-contents`: a guest node that is ordered with a resource that may run on it
 
 use cib_model::Cluster;
-use cib_model::cib::{Order, Setting};
-use cib_model::cluster::ConstraintTarget;
+use cib_model::cib::Setting;
+use cib_model::cluster::ClusterResource;
 use foldhash::HashMap;
 
 use crate::prelude::*;
@@ -72,66 +72,63 @@ fn check(cx: &mut Context<'_>) {
         .guests()
         .map(|(resource, name)| (resource.id(), name))
         .collect();
+    if guests.is_empty() {
+        return;
+    }
 
-    for order in cluster.cib.orders() {
-        let (Some(first), Some(then)) = (&order.first, &order.then) else {
-            continue;
-        };
+    for step in cx.written_orderings().iter().filter(|step| step.needs_all) {
+        for (vms, others, vm_waits) in [
+            (&step.then, &step.first, true),
+            (&step.first, &step.then, false),
+        ] {
+            for vm in vms {
+                let Some(guest) = guests.get(vm.resource.id()) else {
+                    continue;
+                };
+                let node = guest.value.as_str();
+                let Some(inner) = others
+                    .iter()
+                    .find(|other| may_run_on(cluster, other.resource, node))
+                else {
+                    continue;
+                };
 
-        let guest_second = guests.get(then.as_str()).map(|guest| (first, then, guest));
-        let before = guests.get(first.as_str()).map(|guest| (then, first, guest));
-        let Some((inner, vm, guest)) = guest_second.or(before) else {
-            continue;
-        };
-
-        let node = guest.value.as_str();
-        if !may_run_on(cluster, inner.as_str(), node) {
-            continue;
+                let subject = Subject::new("rsc_order", step.order.id());
+                let [inner_id, vm_id, node] =
+                    [inner.resource.id(), vm.resource.id(), node].map(quote_value);
+                let finding = if vm_waits {
+                    let then = match cluster.resolved(inner.resource) {
+                        Some(_) => "Pacemaker ignores the constraint there",
+                        None => "each then waits for the other, and neither starts",
+                    };
+                    let message = format!(
+                        "{vm_id} waits for {inner_id}, which may run on its guest node {node}: {then}"
+                    );
+                    Finding::new(subject, inner.named, message).help(format!(
+                        "ban {inner_id} from {node}, or remove its order constraint with {vm_id}"
+                    ))
+                } else {
+                    let message = format!(
+                        "{inner_id} may run on the guest node {node}, where it always starts after {vm_id}"
+                    );
+                    Finding::new(subject, inner.named, message)
+                        .severity(Severity::Info)
+                        .help(format!(
+                            "remove the order constraint with {vm_id} if {inner_id} should run on {node}"
+                        ))
+                };
+                cx.report(finding.related(guest.value.span(), "the guest node"));
+            }
         }
-
-        let inner_id = quote_value(inner.as_str());
-        let vm_id = quote_value(vm.as_str());
-        let node = quote_value(node);
-        let finding = if guest_second.is_some() {
-            let resource = cluster.resource(inner.as_str());
-            let is_primitive = resource.and_then(|it| cluster.resolved(it)).is_some();
-            let then = if is_primitive {
-                "Pacemaker ignores the constraint there"
-            } else {
-                "each then waits for the other, and neither starts"
-            };
-            let message = format!(
-                "{vm_id} waits for {inner_id}, which may run on its guest node {node}: {then}"
-            );
-            Finding::new(order_subject(order), inner.span(), message).help(format!(
-                "ban {inner_id} from {node}, or remove its order constraint with {vm_id}"
-            ))
-        } else {
-            let message = format!(
-                "{inner_id} may run on the guest node {node}, where it always starts after {vm_id}"
-            );
-            Finding::new(order_subject(order), inner.span(), message)
-                .severity(Severity::Info)
-                .help(format!(
-                    "remove the order constraint with {vm_id} if {inner_id} should run on {node}"
-                ))
-        };
-        cx.report(finding.related(guest.value.span(), "the guest node"));
     }
 }
 
-fn order_subject(order: &Order<'_>) -> Subject {
-    Subject::new("rsc_order", order.id())
-}
-
-/// Returns whether location constraints allow any resource that `meant` refers to on the node.
-fn may_run_on(cluster: &Cluster<'_>, meant: &str, node: &str) -> bool {
+/// Returns whether location constraints allow any primitive of a resource on the node.
+fn may_run_on<'c>(cluster: &Cluster<'c>, resource: &ClusterResource<'c>, node: &str) -> bool {
     let Some(node) = cluster.node(node) else {
         return false;
     };
-    let meant = cluster.resolve_constraint_target(meant);
-    let resources = meant.iter().flat_map(ConstraintTarget::resources);
-    let mut primitives = resources.flat_map(|resource| cluster.primitives_within(resource));
+    let mut primitives = cluster.primitives_within(resource).into_iter();
     primitives.any(|member| {
         // A guest node cannot run fence devices, remote nodes or other guest nodes.
         let able = cluster.resolved(member).filter(|primitive| {

@@ -67,32 +67,45 @@ fn check(cx: &mut Context<'_>) {
         .remote_connections()
         .map(ClusterResource::id)
         .collect();
-    let colocated = cluster
-        .cib
-        .colocations()
-        .map(|it| (it.rsc.as_ref(), "is colocated with"));
-    let ordered = cluster
-        .cib
-        .orders()
-        .map(|it| (it.then.as_ref(), "waits for"));
+    if remotes.is_empty() {
+        return;
+    }
 
-    let with = cluster.cib.colocations().map(|it| it.with_rsc.as_ref());
-    let before = cluster.cib.orders().map(|it| it.first.as_ref());
-    for ((dependent, how), other) in colocated.chain(ordered).zip(with.chain(before)) {
-        let (Some(dependent), Some(other)) = (dependent, other) else {
+    let mut dependencies = Vec::new();
+    for pair in cx.colocations() {
+        let (dependent, primary) = (pair.dependent, pair.primary.resource);
+        dependencies.push((
+            dependent.resource.id(),
+            dependent.name.span(),
+            "is colocated with",
+            primary,
+        ));
+    }
+    for step in cx.written_orderings().iter() {
+        let waiting = step.then.iter();
+        dependencies.extend(waiting.map(|then| {
+            (
+                then.resource.id(),
+                then.named,
+                "waits for",
+                step.first[0].resource,
+            )
+        }));
+    }
+
+    let mut reported = HashSet::default();
+    for (id, span, how, other) in dependencies {
+        if !remotes.contains(id) || !reported.insert((span, id)) {
             continue;
-        };
-        let Some(id) = remotes.get(dependent.as_str()) else {
-            continue;
-        };
+        }
 
         let node = quote_value(id);
-        let other = quote_value(other.as_str());
+        let other = quote_value(other.id());
         let message = format!(
             "the connection to the remote node {node} {how} {other}: if {other} fails, everything on the node stops"
         );
         cx.report(
-            Finding::new(Subject::new("primitive", *id), dependent.span(), message).help(
+            Finding::new(Subject::new("primitive", id), span, message).help(
                 format!("remove the constraint between {node} and {other}, and constrain the resources on the node instead"),
             ),
         );

@@ -132,7 +132,8 @@ impl<'c> Cluster<'c> {
         let mut defects = self.connection_defects(device).into_iter();
         if refused.iter().any(|(setting, _)| !setting.conditional)
             || defects.any(|(setting, defect)| defect.is_fatal && !setting.conditional)
-            || !self.missing_parameters(&device.resource).is_empty()
+            || (!self.missing_parameters(&device.resource).is_empty()
+                && self.possible_login(&device.resource).is_none())
             || missing_agent(self, device).is_some_and(|missing| missing.is_fatal)
         {
             return Connection::Refused;

@@ -131,13 +131,7 @@ fn define(store: &mut Store, definition: Definition, span: Span) -> Outcome {
         element.push(take_top_level(store, id, element.tag())?);
     }
 
-    if let Some(id) = element.value("id").filter(|_| !members.is_empty()) {
-        // crm moves the constraints of the members to their new parent.
-        for member in &members {
-            store.redirect_constraints(member.text(), id.text(), |_| true);
-        }
-        drop_pointless_constraints(store, id)?;
-    }
+    move_constraints(store, &element, &members)?;
     if matches!(section, Section::Resources | Section::Constraints) {
         store.add_to_section(section.tag(), element);
         return Ok(());
@@ -273,17 +267,28 @@ fn delete(store: &mut Store, id: &SpannedText) -> Outcome {
     Ok(())
 }
 
-/// Removes the constraints between a new group and itself.
-fn drop_pointless_constraints(store: &mut Store, id: &SpannedText) -> Outcome {
+/// Moves the constraints of the members to their new parent, as crm does, and removes those between the parent and itself.
+pub(in crate::readers) fn move_constraints(
+    store: &mut Store,
+    parent: &Element,
+    members: &[SpannedText],
+) -> Outcome {
+    let Some(id) = parent.value("id").filter(|_| !members.is_empty()) else {
+        return Ok(());
+    };
+    for member in members {
+        store.redirect_constraints(member.text(), id.text(), |_| true);
+    }
+
     let mut is_in_set_twice = false;
     store.retain_constraints(id.text(), |constraint| {
         let members = tree::section(constraint, "resource_set");
-        is_in_set_twice |= members.filter(|it| it.effective_id() == id.text()).count() > 1;
-        REFERENCES
+        let in_sets = members.filter(|it| it.effective_id() == id.text()).count();
+        is_in_set_twice |= in_sets > 1;
+        let references = REFERENCES
             .iter()
-            .filter(|it| constraint.text(it) == Some(id.text()))
-            .count()
-            <= 1
+            .filter(|it| constraint.text(it) == Some(id.text()));
+        references.count() + in_sets <= 1
     });
     if is_in_set_twice {
         return refuse(

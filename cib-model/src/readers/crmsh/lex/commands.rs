@@ -7,8 +7,8 @@ use crate::readers::calls::crm_keywords::{
 };
 use crate::readers::calls::is_sentence;
 use crate::readers::crmsh::{CrmText, Trust, has_crm_syntax, is_prose};
-use crate::readers::draft::{Repair, Repairs, SpannedText};
-use crate::readers::paste::ADD_BACKSLASH;
+use crate::readers::draft::{Repairs, SpannedText};
+use crate::readers::paste::{ADD_BACKSLASH, note_join};
 use crate::readers::shell::words;
 use crate::text::syntax_error::ErrorKind;
 use crate::text::{Span, SyntaxError, quote_value, suggest};
@@ -203,7 +203,7 @@ impl LineJoiner<'_> {
         let is_lost = !self.has_backslashes || self.is_crm_output || is_wrapped;
         let is_joined = is_quoted || (goes_on && is_lost);
         if is_joined {
-            self.repairs.note(Repair::Joined, line.text.span());
+            note_join(open, &line.text, self.repairs);
             // Replace the line break with a space.
             let span = line.text.slice(0..0).span();
             if let Some(open) = &mut self.open {

@@ -12,7 +12,14 @@ pub(super) fn note_skipped(line: &SpannedText, trust: Trust, repairs: &mut Repai
         .iter()
         .any(|mark| line.text().starts_with(mark));
     let is_file = matches!(trust, Trust::File | Trust::Input);
-    if (starts_comment && is_file) || (trust != Trust::Prose && is_configuration(line.text())) {
+    // The rest of a setting that was broken before its `=`.
+    let is_value = line
+        .text()
+        .strip_prefix('=')
+        .is_some_and(|rest| rest.starts_with(|c: char| c.is_alphanumeric() || c == '"'));
+    if ((starts_comment || is_value) && is_file)
+        || (trust != Trust::Prose && is_configuration(line.text()))
+    {
         repairs.note_alteration(Some((line.span(), Alteration::SkippedLine)));
     } else {
         repairs.note(Repair::Skipped, line.span());

@@ -2,7 +2,7 @@
 
 use super::{Reader, is_prose, may_call};
 use crate::readers::calls::{self, Call, CallText, Effect, Program, Target, Wrappers, tools};
-use crate::readers::corosync_setup::{concerns_corosync, device_error};
+use crate::readers::corosync_setup::{concerns_corosync, device_error, is_open_quorum_call};
 use crate::readers::crmsh::{self, CrmText, Trust};
 use crate::readers::document::format::INTERPRETERS;
 use crate::readers::document::{BlockKind, Condition, CorosyncCall, Invocation, Part};
@@ -160,7 +160,7 @@ impl Reader<'_> {
                     is_in_prose: self.kind == BlockKind::Prose && !position.is_executed,
                 };
                 if position.is_optional && self.kind == BlockKind::Script && !self.is_optional {
-                    self.contents.branches.push(call.span);
+                    self.contents.branches.push(call.span, &self.conditions);
                 }
                 self.read_call(call, command, position.is_executed, position.is_piped);
             }
@@ -289,6 +289,8 @@ impl Reader<'_> {
             && calls::is_edit(call.program, &call.arguments)
         {
             effect = Effect::Changes;
+        } else if matches!(effect, Effect::Unknown { .. }) && is_open_quorum_call(&call) {
+            effect = Effect::Acts;
         }
         // A sentence can quote a command, with any punctuation.
         let is_sentence = call.is_in_prose && effect != Effect::Changes;

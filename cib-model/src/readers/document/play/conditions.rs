@@ -3,7 +3,7 @@
 use super::doubt::DoubtCause;
 use super::expressions::{Expressions, only_expression, words};
 use super::runner::{Context, Runner};
-use super::variables::Variables;
+use super::variables::{Binding, Level, Variables};
 use crate::readers::draft::values::is_listed;
 use crate::readers::yaml::Node;
 
@@ -73,8 +73,8 @@ impl Runner<'_> {
     }
 
     fn apply_condition(&self, code: &str, context: &mut Context) {
-        let mut is_known = true;
         let mut is_unlikely = true;
+        let mut name = None;
         self.expressions.take_doubts();
 
         for host in std::mem::take(&mut context.hosts) {
@@ -99,18 +99,40 @@ impl Runner<'_> {
                 result = by_default.filter(|is_on| *is_on);
             }
 
-            is_known &= result.is_some();
+            if result.is_none() {
+                name.get_or_insert_with(|| name_of(code, &variables));
+            }
             if result != Some(false) {
                 is_unlikely &= likely == Some(false);
                 context.hosts.push(host);
             }
         }
 
-        if !is_known {
+        if let Some(name) = name {
             context.is_unlikely |= is_unlikely;
-            context.add_condition(code);
+            context.add_condition(name);
         }
     }
+}
+
+/// Returns the code of a condition, with a mark for each variable that tasks set. Equal code can then be another condition.
+fn name_of(code: &str, variables: &Variables) -> String {
+    let mut name = code.to_owned();
+    for word in words(code) {
+        let mark = match variables.get(word) {
+            Some((
+                Level::Task | Level::RoleParameter | Level::IncludeParameter,
+                Binding::Defined(entry),
+            )) => entry.key.span.start() as usize,
+            Some((Level::Fact, _)) => variables
+                .bindings(word)
+                .filter(|(level, _)| *level == Level::Fact)
+                .count(),
+            _ => continue,
+        };
+        name = format!("{name} @{mark}");
+    }
+    name
 }
 
 impl Expressions {
@@ -139,7 +161,21 @@ impl Expressions {
         if code.starts_with('(') && outline(code).trim() == ")" {
             return self.holds(&code[1..code.len() - 1], variables);
         }
-        Some(self.evaluate(code, variables)?.is_true())
+        match self.evaluate(code, variables) {
+            Some(value) => Some(value.is_true()),
+            None => self.has_key(code, variables),
+        }
+    }
+
+    /// Evaluates `'key' in mapping` or its negation, which is known even if the value for that key is not.
+    fn has_key(&self, code: &str, variables: &Variables) -> Option<bool> {
+        let [key, mapping] = operands(code, "in")[..] else {
+            return None;
+        };
+        let negated = key.strip_suffix(" not");
+        let key = self.evaluate(negated.unwrap_or(key), variables)?;
+        let value = self.evaluate(mapping, variables)?.get_item(&key).ok()?;
+        (key.as_str().is_some() && !value.is_undefined()).then_some(negated.is_none())
     }
 }
 

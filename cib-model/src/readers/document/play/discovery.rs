@@ -30,11 +30,17 @@ pub struct FoundPlays {
 
 impl FoundPlays {
     /// Reads all playbooks, and the roles and variables of `ha_cluster` that no playbook uses. With `only`, reads just
-    /// that playbook. A value for which `is_secret` is true is not filled in.
-    pub fn new(repository: &Repository, only: Option<&Path>, is_secret: fn(&str) -> bool) -> Self {
+    /// that playbook. A value for which `is_secret` is true is not filled in. `announce` gets each path before it is read.
+    pub fn new(
+        repository: &Repository,
+        only: Option<&Path>,
+        is_secret: fn(&str) -> bool,
+        announce: fn(&Path),
+    ) -> Self {
         let mut found = Self::default();
         for path in repository.playbooks() {
             if only.is_none_or(|only| only == path) {
+                announce(path);
                 found.add(repository, path, is_secret);
             }
         }
@@ -49,6 +55,7 @@ impl FoundPlays {
             if let Some(role) = role {
                 found.known_tasks.push(role.join("tasks"));
             } else if is_start && found.plays_including(path).next().is_none() {
+                announce(path);
                 found.add(repository, path, is_secret);
             }
         }

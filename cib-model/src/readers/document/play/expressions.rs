@@ -9,6 +9,7 @@ use minijinja::{Environment, Error, ErrorKind, UndefinedBehavior, Value};
 
 use super::doubt::{Doubt, DoubtCause};
 use super::numbers::{may_compare_number, number, with_numbers};
+use super::unknown_parts;
 use super::variables::{Binding, Level, Variables};
 use crate::facts::is_secret;
 use crate::readers::draft::values::is_listed;
@@ -52,15 +53,13 @@ impl Expressions {
                 "true" | "yes" | "on" | "1"
             )
         });
-        environment.add_filter("quote", |text: String| {
-            format!("'{}'", text.replace('\'', r"'\''"))
-        });
+        environment.add_filter("quote", quote);
         environment.add_filter("mandatory", |value: Value| value);
         environment.add_filter(
             "ternary",
             |test: Value, yes: Value, no: Value| if test.is_true() { yes } else { no },
         );
-        environment.add_filter("dict2items", |map: Value| dictionary_items(&map));
+        unknown_parts::prepare(&mut environment);
         Self {
             environment,
             hosts: BTreeMap::new(),
@@ -106,12 +105,13 @@ impl Expressions {
             .compile_expression_owned(code.to_owned())
             .ok()?;
         let context = self.context(expression.undeclared_variables(false), code, variables);
-        let value = expression
-            .eval(context.clone())
+        let evaluate =
+            |context: &Value| unknown_parts::evaluate(context, |context| expression.eval(context));
+        let value = evaluate(&context)
             .inspect_err(|error| self.note_error(error))
             .ok()?;
         let depends_on_type = may_compare_number(code)
-            && expression.eval(with_numbers(&context)).is_ok_and(|other| {
+            && evaluate(&with_numbers(&context)).is_ok_and(|other| {
                 other.to_string() != value.to_string() && other != with_numbers(&value)
             });
         let is_known =
@@ -126,10 +126,10 @@ impl Expressions {
         }
         let template = self.environment.template_from_str(text)?;
         let context = self.context(template.undeclared_variables(false), text, variables);
-        let output = template
-            .render(context.clone())
-            .inspect_err(|error| self.note_error(error))?;
-        let other = may_compare_number(text).then(|| template.render(with_numbers(&context)).ok());
+        let render =
+            |context: &Value| unknown_parts::evaluate(context, |context| template.render(context));
+        let output = render(&context).inspect_err(|error| self.note_error(error))?;
+        let other = may_compare_number(text).then(|| render(&with_numbers(&context)).ok());
         Ok([output.clone(), other.flatten().unwrap_or(output)])
     }
 
@@ -331,14 +331,14 @@ pub(super) fn words(code: &str) -> impl Iterator<Item = &str> {
         .filter(|word| !word.is_empty())
 }
 
-pub(super) fn dictionary_items(map: &Value) -> Result<Value, Error> {
-    Ok(map
-        .try_iter()?
-        .map(|key| {
-            Value::from_pairs([
-                ("value", map.get_item(&key).unwrap_or_else(Value::from)),
-                ("key", key),
-            ])
-        })
-        .collect())
+/// Quotes a text for the shell, unless it needs no quotes, as Python's `shlex.quote` does.
+fn quote(text: String) -> String {
+    let is_safe = |c: char| c.is_ascii_alphanumeric() || "%+,-./:=@_".contains(c);
+    if !text.is_empty() && text.chars().all(is_safe) {
+        return text;
+    }
+    format!("'{}'", text.replace('\'', r"'\''"))
 }
+
+#[cfg(test)]
+mod tests;

@@ -8,11 +8,12 @@ use minijinja::value::ValueKind;
 
 use super::cluster_tasks::flat_text;
 use super::doubt::Doubt;
-use super::expressions::{dictionary_items, only_expression};
+use super::expressions::only_expression;
 use super::includes::included_name;
 use super::roles::role_name;
 use super::runner::{Context, Runner};
 use super::substitution::Substitution;
+use super::unknown_parts::dictionary_items;
 use super::variables::{Binding, Level, Variables};
 use crate::readers::ansible::module;
 use crate::readers::draft::SpannedText;

@@ -10,6 +10,7 @@ use crate::readers::pcs::config::operations;
 use crate::readers::pcs::pairs::Pair;
 use crate::readers::store::GroupPosition;
 use crate::readers::store::nvsets;
+use crate::value::{Duration, Role, Scalar as _};
 
 pub(super) const KEYWORDS: [&str; 9] = [
     "op",
@@ -127,15 +128,21 @@ fn set_agent(primitive: &mut Element, agent: &SpannedText, is_device: bool) -> S
         return name;
     }
     let Some((class, rest)) = agent.split_once(':') else {
-        // pcs searches all providers for a bare name.
-        let name = |provider: &str| format!("ocf:{provider}:{}", agent.text());
-        let mut providers = ["heartbeat", "pacemaker"].into_iter();
-        let provider = providers.find(|it| facts::agent(&name(it)).is_some());
-        let provider = provider.unwrap_or("heartbeat");
+        let (provider, kind) = agents_of_type(agent.text())
+            .first()
+            .copied()
+            .unwrap_or(("heartbeat", agent.text()));
         set("class", SpannedText::replaced("ocf", span));
         set("provider", SpannedText::replaced(provider, span));
-        set("type", agent.clone());
-        return name(provider);
+        set(
+            "type",
+            if kind == agent.text() {
+                agent.clone()
+            } else {
+                SpannedText::replaced(kind, span)
+            },
+        );
+        return format!("ocf:{provider}:{kind}");
     };
 
     set("class", class);
@@ -147,6 +154,18 @@ fn set_agent(primitive: &mut Element, agent: &SpannedText, is_device: bool) -> S
         _ => set("type", rest),
     }
     agent.text().to_owned()
+}
+
+/// Returns the provider and type of each OCF agent that pcs finds for a bare name, which it compares without case.
+///
+/// Other providers count only if the two usual ones have no such agent, because they may not be installed.
+pub(in crate::readers) fn agents_of_type(name: &str) -> Vec<(&'static str, &'static str)> {
+    let agents =
+        facts::agent_names().filter_map(|agent| agent.strip_prefix("ocf:")?.split_once(':'));
+    let (usual, others): (Vec<_>, Vec<_>) = agents
+        .filter(|(_, kind)| kind.eq_ignore_ascii_case(name))
+        .partition(|(provider, _)| matches!(*provider, "heartbeat" | "pacemaker"));
+    if usual.is_empty() { others } else { usual }
 }
 
 /// Adds the operations after `op`. There can be several: `op monitor interval=10s start timeout=60s`.
@@ -208,20 +227,32 @@ fn add_default_operations(
 
     let advised = known.iter().flat_map(|agent| &agent.actions);
     let mut has_monitor = given.iter().any(|name| name == "monitor");
+    let (mut added, mut intervals) = (Vec::new(), Vec::new());
     for action in advised {
         let is_monitor = action.name == "monitor";
         let is_operation = !matches!(&*action.name, "meta-data" | "validate-all" | "status");
         let is_given = given.iter().any(|name| *name == action.name);
-        if is_given || !is_operation || (only_monitor && !is_monitor) {
+        // The facts merge the versions of an agent, of which some write `Master` and others `Promoted`.
+        let role = action.role.as_deref().map(|role| Role::read(role).ok());
+        let key = (&action.name, role, &action.depth);
+        if is_given || !is_operation || (only_monitor && !is_monitor) || added.contains(&key) {
             continue;
         }
+        added.push(key);
 
         has_monitor |= is_monitor;
-        let interval = action.interval.map_or_else(
-            || if is_monitor { "60s" } else { "0s" }.to_owned(),
-            |interval| interval.to_string(),
-        );
-        let mut pairs = vec![pair("interval", interval)];
+        let mut interval = action
+            .listed_interval
+            .unwrap_or(Duration::from_seconds(if is_monitor { 60 } else { 0 }));
+        // pcs keeps the intervals of monitors apart.
+        while is_monitor && intervals.contains(&interval) {
+            interval = interval.plus(Duration::from_seconds(1));
+        }
+        intervals.extend(is_monitor.then_some(interval));
+        let mut pairs = vec![pair(
+            "interval",
+            format!("{}s", interval.seconds_rounded_up()),
+        )];
         pairs.extend(
             action
                 .timeout
@@ -233,6 +264,8 @@ fn add_default_operations(
                 .as_ref()
                 .map(|role| pair("role", role.to_string())),
         );
+        let depth = action.depth.as_ref().filter(|depth| *depth != "0");
+        pairs.extend(depth.map(|depth| pair("OCF_CHECK_LEVEL", depth.to_string())));
         push_operation(primitive, &SpannedText::synthetic(&*action.name), &pairs);
     }
 

@@ -150,3 +150,20 @@ pub fn attribute_setter<'v>(cluster: &'v Cluster<'_>, name: &str) -> Option<&'v 
     })?;
     Some(setter.id())
 }
+
+/// Returns each node attribute that reports connectivity, with the id of its `ping` or `ethmonitor`, and its highest value.
+pub fn connectivity_attributes<'v>(cluster: &'v Cluster<'_>) -> Vec<(String, &'v str, i64)> {
+    let primitives = cluster.primitives().iter();
+    let attributes = primitives.filter_map(|primitive| {
+        let setter =
+            read_setter(cluster, primitive, &[]).filter(|setter| setter.inactive.is_none())?;
+        let is_known = |name| {
+            let setting = cluster.parameter(primitive, name);
+            setting.is_none_or(|it| !it.conditional && !it.is_hidden())
+        };
+        let highest = Integer::read(&setter.active).ok()?;
+        (is_known("multiplier") && is_known("host_list"))
+            .then(|| (setter.name, primitive.id(), highest))
+    });
+    attributes.collect()
+}

@@ -7,6 +7,7 @@ use foldhash::HashMap;
 
 use crate::finding::{Finding, describe_scope};
 use crate::prelude::*;
+use crate::shared::disabled_devices::TargetChecks;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-device-stopped",
@@ -60,6 +61,7 @@ fn check(cx: &mut Context<'_>) {
     }
 
     let owners = owners_of_target_roles(cluster);
+    let checks = TargetChecks::new(cluster);
     let default = cluster
         .default_meta("target-role")
         .map(|role| role.value.span());
@@ -77,7 +79,11 @@ fn check(cx: &mut Context<'_>) {
                 finding = finding.related(entry, "this level fails");
             }
         }
-        cx.report(finding.corrected_by(span, "Started"));
+        cx.report(
+            checks
+                .put_first(device, finding)
+                .corrected_by(span, "Started"),
+        );
     }
 }
 

@@ -1,6 +1,6 @@
 //! `node-without-fencing`: a node cannot be fenced
 
-use std::cell::Cell;
+use std::cell::{Cell, LazyCell};
 
 use cib_model::Cluster;
 use cib_model::change::Change;
@@ -18,6 +18,7 @@ use crate::prelude::*;
 use crate::shared::absent_nodes::leftover_node_advice;
 use crate::shared::agents::plug_noun;
 use crate::shared::device_access::Exclusions;
+use crate::shared::disabled_devices::TargetChecks;
 use crate::shared::joint_devices::joint_devices_advice;
 use crate::shared::suggestions::SuggestionBudget;
 
@@ -92,6 +93,7 @@ fn check(cx: &mut Context<'_>) {
     }
 
     let mut suggestions = SuggestionBudget::new();
+    let checks = LazyCell::new(|| TargetChecks::new(cluster));
     for node in cluster.fencing_nodes().unwrap_or_default() {
         let Some(fencing) = failing_fencing(cx, node) else {
             continue;
@@ -104,6 +106,11 @@ fn check(cx: &mut Context<'_>) {
 
         let obstacle = obstacle(cx, &fencing);
         let mut finding = finding(cx, &fencing, obstacle);
+        if let Obstacle::DeviceFails(entry) = obstacle
+            && let Some(device) = entry.device.filter(|_| entry.is_stopped)
+        {
+            finding = checks.put_first(device, finding);
+        }
 
         // `node1.example.com` in a host list is probably meant for `node1`.
         if devices(&fencing).next().is_none()

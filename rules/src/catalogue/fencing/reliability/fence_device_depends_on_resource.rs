@@ -1,10 +1,10 @@
 //! `fence-device-depends-on-resource`: a fence device depends on a resource, or vice versa
 
-use cib_model::cib::{Attr, Colocation, Order};
+use cib_model::cib::Attr;
 use cib_model::cluster::{ClusterResource, OrderKind};
 use cib_model::facts::FenceAgent;
 use cib_model::internal::{Consumer, Provided};
-use cib_model::value::{IdRef, Score};
+use cib_model::value::Score;
 use cib_model::{Cluster, Span};
 use foldhash::HashSet;
 
@@ -69,28 +69,54 @@ pub(crate) const TRAITS: Traits = Traits {
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     check_needs(cx);
-    let orders = cluster
-        .cib
-        .orders()
-        .filter(|order| is_mandatory(order))
-        .map(|order| (&order.id, &order.then, &order.first));
-    let drawn = |colocation: &&Colocation<'_>| {
-        let score = colocation.score.as_ref().and_then(|score| score.get().ok());
-        score.is_some_and(|score| score > Score::ZERO)
-    };
-    let colocations = cluster
-        .cib
-        .colocations()
-        .filter(drawn)
-        .map(|it| (&it.id, &it.rsc, &it.with_rsc));
     let devices = device_ids(cluster);
+    let is_service = |resource: &ClusterResource<'_>| !devices.contains(resource.id());
 
-    for (id, device, resource) in orders.chain(colocations) {
-        if let (Some(place), Some(resource)) = (device, resource)
-            && !devices.contains(resource.as_str())
+    let mut dependencies = Vec::new();
+    for step in cx.written_orderings().iter() {
+        if step.kind == OrderKind::Mandatory
+            && let Some(first) = step.first.iter().find(|first| is_service(first.resource))
         {
-            let id = id.as_ref().map_or("", Attr::as_str);
-            report_constraint(cx, id, place, resource.as_str());
+            let constraint = (step.order.id(), &step.order.resource_sets);
+            let waiting = step.then.iter();
+            dependencies.extend(
+                waiting.map(|then| (constraint, then.named, then.resource, first.resource)),
+            );
+        }
+    }
+    for pair in cx.colocations() {
+        let (dependent, primary) = (pair.dependent, pair.primary.resource);
+        if pair.score > Some(Score::ZERO) && is_service(primary) {
+            let constraint = (pair.colocation.id(), &pair.colocation.resource_sets);
+            dependencies.push((
+                constraint,
+                dependent.name.span(),
+                dependent.resource,
+                primary,
+            ));
+        }
+    }
+
+    let mut reported = HashSet::default();
+    for ((id, sets), span, dependent, service) in dependencies {
+        if let Some(device) = cluster.fence_device(dependent.id())
+            && reported.insert((span, device.id()))
+        {
+            let (id, name) = (quote_value(id), quote_value(device.id()));
+            let message = format!(
+                "fence device {name} depends on {}: it may go unmonitored while that resource is stopped",
+                quote_value(service.id())
+            );
+            let help = if sets.is_empty() {
+                format!("remove constraint {id}")
+            } else {
+                format!("take {name} out of constraint {id}")
+            };
+            cx.report(
+                Finding::for_device(device, span, message)
+                    .severity(Severity::Info)
+                    .help(help),
+            );
         }
     }
     check_dependent_services(cx, &devices);
@@ -213,29 +239,4 @@ fn dependent_service(
     Finding::new(constraint, span, message)
         .not_core()
         .help(help)
-}
-
-fn report_constraint(cx: &mut Context<'_>, id: &str, place: &Attr<'_, IdRef>, resource: &str) {
-    let Some(device) = cx.cluster.fence_device(place.as_str()) else {
-        return;
-    };
-    let message = format!(
-        "fence device {} depends on {}: it may go unmonitored while that resource is stopped",
-        quote_value(device.id()),
-        quote_value(resource)
-    );
-    cx.report(
-        Finding::for_device(device, place.span(), message)
-            .severity(Severity::Info)
-            .help(format!("remove constraint {}", quote_value(id))),
-    );
-}
-
-fn is_mandatory(order: &Order<'_>) -> bool {
-    let kind = order.kind.as_ref().map_or("Mandatory", Attr::as_str);
-    kind == "Mandatory"
-        && order
-            .score
-            .as_ref()
-            .is_none_or(|score| score.as_str() != "0")
 }

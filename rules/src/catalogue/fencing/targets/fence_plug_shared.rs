@@ -68,11 +68,14 @@ fn check(cx: &mut Context<'_>) {
         let switches = |agent: &FenceAgent| {
             (!agent.is_onboard() || has_addresses) && !agent.storage && !agent.heuristic
         };
-        if !device.known.is_none_or(switches) || cluster.is_stopped(&device.resource).is_some() {
+        if !device.known.is_none_or(switches) {
             continue;
         }
 
-        if device.agent() == "external/vcenter" && !cx.has_broken_list(device) {
+        if device.agent() == "external/vcenter"
+            && cluster.is_stopped(&device.resource).is_none()
+            && !cx.has_broken_list(device)
+        {
             report_prefixes(cx, device);
         }
         let switches = plug_namespaces(cluster, device);
@@ -80,7 +83,7 @@ fn check(cx: &mut Context<'_>) {
         let switches_guests = LazyCell::new(|| separates_guests(cluster, &plugs_of_device));
 
         for &plug in &plugs_of_device {
-            if cluster.nodes().is_some() && cluster.node(plug.node).is_none() {
+            if !is_in_use(cluster, device, plug.node) {
                 continue;
             }
 
@@ -128,13 +131,22 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
+/// Returns whether a node exists and relies on a device. A disabled device is no spare if the node has no other: it will be enabled.
+fn is_in_use<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>, node: &str) -> bool {
+    let is_disabled = |device: &FenceDevice<'c>| cluster.is_stopped(&device.resource).is_some();
+    let exists = cluster.nodes().is_none() || cluster.node(node).is_some();
+    exists && (!is_disabled(device) || cluster.devices_known_to_target(node).all(is_disabled))
+}
+
 /// Reports two nodes with the same reservation key on the same disk.
 fn check_keys(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let mut owners: HashMap<_, Plug<'_>> = HashMap::new();
-    for device in cluster.fence_devices().iter().filter(|device| {
-        uses_reservations(device) && cluster.is_stopped(&device.resource).is_none()
-    }) {
+    for device in cluster
+        .fence_devices()
+        .iter()
+        .filter(|device| uses_reservations(device))
+    {
         let mut disks: Vec<_> = disks_of(cluster, device)
             .iter()
             .map(|disk| disk.path)
@@ -144,7 +156,7 @@ fn check_keys(cx: &mut Context<'_>) {
         }
 
         for plug in cx.intact_plugs(device) {
-            if cluster.nodes().is_some() && cluster.node(plug.node).is_none() {
+            if !is_in_use(cluster, device, plug.node) {
                 continue;
             }
 

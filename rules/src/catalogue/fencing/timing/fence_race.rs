@@ -130,12 +130,26 @@ fn advise_delays<'c>(
         uses(one) && uses(other)
     };
     let has_own_device = !one.racing.iter().all(|device| is_shared(&device));
-    let survivor =
-        if has_own_device && has_services_on_second(cx, [&one.node.name, &other.node.name]) {
+    // A delay for the other node would only meet the one that a further device has already.
+    let has_delay = |target: &RaceTarget<'_, '_>| {
+        let mut own = target
+            .tried_first
+            .iter()
+            .filter(|device| !is_shared(device));
+        own.any(|device| {
+            device
+                .delay
+                .is_some_and(|(least, _)| least > Duration::ZERO)
+        })
+    };
+    let survivor = match [one, other].map(has_delay) {
+        [true, false] => one,
+        [false, true] => other,
+        _ if has_own_device && has_services_on_second(cx, [&one.node.name, &other.node.name]) => {
             other
-        } else {
-            one
-        };
+        }
+        _ => one,
+    };
 
     let (shared, own): (Vec<_>, Vec<_>) = survivor.racing.iter().partition(is_shared);
     if !shared.is_empty() {

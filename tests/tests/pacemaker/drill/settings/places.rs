@@ -122,7 +122,7 @@ impl Place {
                 operations[0].push((name, value));
             }
             Some((Scope::Operation(action), name, value)) => {
-                operations.push(vec![("name", action), ("interval", "0"), (name, value)])
+                operations.push(vec![("name", action), ("interval", "0"), (name, value)]);
             }
             _ => {}
         }
