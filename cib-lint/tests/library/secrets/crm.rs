@@ -1,7 +1,9 @@
 //! Secrets in intact and damaged crmsh configurations.
 
+use cib_lint::{Config, Linter};
 use cib_model::SourceFile;
 use cib_model::secrets::masked_text;
+use cib_rules::Safety;
 
 use super::assert_no_leak;
 use super::marked::{SECRET, names};
@@ -107,4 +109,19 @@ fn comment_about_a_pair_does_not_mask_names() {
     let text = "# the pair in the cellar\nnode maple\nprimitive db mysql params passwd=abc op monitor interval=20s\n";
     let source = SourceFile::new("crm", text);
     assert_eq!(masked_text(&source), text.replace("abc", "***"));
+}
+
+#[test]
+fn no_fix_renames_a_secret_to_a_plain_name() {
+    let config = |name: &str| format!("primitive db mysql params {name}={SECRET}\n");
+    for (written, expected) in [
+        ("pin", "pin"),
+        ("pif", "pid"),
+        ("test_paswd", "test_passwd"),
+    ] {
+        let source = SourceFile::new("cluster.crm", config(written));
+        let linter = Linter::new(Config::default());
+        let fixed = linter.fix_in_cluster(&source, [], Safety::Unsafe).unwrap();
+        assert_eq!(fixed.source.text(), config(expected));
+    }
 }

@@ -289,6 +289,11 @@ fn add_help_and_fix<'v, 'c>(
         return finding;
     };
 
+    // If `pin` became `pid`, every later report would show its value.
+    if facts::is_secret(setting.name) && !facts::is_secret(meant) {
+        return finding;
+    }
+
     let mut edits = cluster.edits();
     edits.set(place, meant);
     let title = format!("rename {quoted} to {}", quote_value(meant));
