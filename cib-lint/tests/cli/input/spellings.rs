@@ -169,6 +169,9 @@ fn tasks_conflict_unless_their_conditions_differ() {
         for (conditions, findings) in [
             (["on_aws", "on_azure"], 0),
             (["on_aws", "on_aws"], 1),
+            (["on_aws | bool", "on_aws"], 1),
+            (["cloud == \"aws\"", "cloud=='aws'"], 1),
+            (["cloud == 'aws'", "cloud == 'azure'"], 0),
             (["[ha, on_aws]", "[on_aws, ha]"], 1),
             (["ha", "[ha, on_aws]"], 1),
             (["", "on_aws"], 1),

@@ -142,7 +142,9 @@ impl TaskConditions {
 
     /// Returns the name of an expression, which becomes another one when a task sets one of its variables.
     fn name_of(&self, expression: &str) -> String {
-        let mut name = expression.trim().to_owned();
+        // `cloud == "aws"` and `cloud=='aws'` are one condition, and so are `lab` and `lab | bool`.
+        let compact: String = expression.split_whitespace().collect();
+        let mut name = compact.replace('"', "'").replace("|bool", "");
         let words = expression.split(|c: char| !c.is_alphanumeric() && c != '_');
         for offset in words.filter_map(|it| self.assignments.get(it)) {
             write!(name, " @{offset}").ok();

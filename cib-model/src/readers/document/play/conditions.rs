@@ -11,6 +11,9 @@ use crate::readers::yaml::Node;
 const CHOICES: &str =
     "ban delete destroy disable maintenance move property remove standby stop unmanage";
 
+/// Separates the code of a condition from its marks: see [`name_of`]. YAML cannot contain this character.
+const MARK: char = '\0';
+
 /// The reason why a task is not checked.
 #[derive(Clone, Copy)]
 pub(super) enum Skip {
@@ -130,7 +133,7 @@ fn name_of(code: &str, variables: &Variables) -> String {
                 .count(),
             _ => continue,
         };
-        name = format!("{name} @{mark}");
+        name = format!("{name}{MARK}{mark}");
     }
     name
 }
@@ -186,6 +189,7 @@ pub(in crate::readers::document) fn is_decided_by(
     code: &str,
     is_deciding: &impl Fn(&str) -> bool,
 ) -> bool {
+    let code = code.split_once(MARK).map_or(code, |(code, _)| code);
     can_become(true, only_expression(code).unwrap_or(code), is_deciding, 0)
 }
 
