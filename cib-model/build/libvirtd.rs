@@ -30,6 +30,7 @@ struct Daemon {
 struct Setting {
     name: String,
     kind: String,
+    since: Option<String>,
     default: Option<String>,
     #[serde(default)]
     values: Vec<String>,
@@ -66,9 +67,10 @@ pub(super) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
     for setting in &facts.setting {
         writeln!(
             code,
-            "    DaemonSetting {{ name: {:?}, kind: DaemonSettingKind::{}, default: {:?}, values: &{:?}, port: {}, network: {}, tells: {} }},",
+            "    DaemonSetting {{ name: {:?}, kind: DaemonSettingKind::{}, since: {:?}, default: {:?}, values: &{:?}, port: {}, network: {}, tells: {} }},",
             setting.name,
             variant_name(&setting.kind),
+            setting.since,
             setting.default,
             setting.values,
             setting.port,

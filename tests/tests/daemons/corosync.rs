@@ -51,10 +51,15 @@ fn unmarked(text: &str) -> String {
 
 /// Adapts a file to this machine, with local addresses and a key file.
 fn localize(text: &str, key: &str) -> String {
-    let text = text
+    let mut text = text
         .replace("10.0.", "127.0.")
         .replace("2001:db8::1", "::1")
+        .replace("addr: node2\n", "addr: 127.0.0.2\n")
         .replace("/etc/corosync/authkey", key);
+    // Without `ring0_addr`, corosync finds the local node only by its name.
+    if !text.contains("ring0_addr") {
+        text = text.replace("name: node2\n", "name: localhost\n");
+    }
     format!("totem {{\n  version: 2\n  keyfile: {key}\n}}\n{text}")
 }
 

@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use cib_lint::{Config, Linter};
 use cib_model::libvirt::LibvirtdConf;
-use cib_model::{SourceFile, facts};
+use cib_model::{SourceFile, Version, facts};
 use cib_tests::libvirt_host::{self, LibvirtHost};
-use cib_tests::run::RunError;
+use cib_tests::run::{Invocation, RunError};
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
@@ -144,13 +144,23 @@ fn libvirtd_accepts_only_good_files() {
     }
 }
 
-/// If the daemon rejects a value of the wrong type, it must know the setting and its type.
+/// If the daemon rejects a value of the wrong type, it must know the setting and its type. It ignores a later release's.
 #[test]
 #[ignore = "offline: needs libvirtd"]
 fn libvirtd_knows_every_setting_in_facts() {
     if !require("settings of libvirtd with libvirtd", &[Tool::Libvirtd]) {
         return;
     }
+    // It prints `libvirtd (libvirt) 9.0.0`.
+    let ran = Invocation::new("libvirtd").arg("--version").run().unwrap();
+    let installed: Version = ran
+        .stdout
+        .split_whitespace()
+        .last()
+        .unwrap()
+        .parse()
+        .unwrap();
+
     for setting in facts::daemon_settings() {
         let wrong = match setting.kind {
             facts::DaemonSettingKind::Flag => "2",
@@ -164,7 +174,10 @@ fn libvirtd_knows_every_setting_in_facts() {
         }
         let ran = tools::libvirtd(&format!("{} = {wrong}\n", setting.name)).unwrap();
         let refused = ran.stderr.contains("Can't load config file");
-        assert!(refused, "{}: {}", setting.name, ran.stderr);
+        let is_read = setting
+            .since
+            .is_none_or(|since| installed >= since.parse().unwrap());
+        assert_eq!(refused, is_read, "{}: {}", setting.name, ran.stderr);
     }
 }
 

@@ -20,6 +20,8 @@ pub struct DaemonSetting {
     pub name: &'static str,
     /// The required type of the value.
     pub kind: DaemonSettingKind,
+    /// The first release of libvirt that reads the setting, if that is later than 9.0.
+    pub since: Option<&'static str>,
     /// The value that applies if the setting is absent.
     pub default: Option<&'static str>,
     /// The allowed values, if the daemon rejects all others.
