@@ -17,6 +17,9 @@ fn crm_text_has_retired_options() {
     };
     assert_eq!(count("option-moved", "cib.crm", &text("3.0.0"), &[]), 1);
     assert_eq!(count("option-moved", "cib.crm", &text("1.1.12"), &[]), 0);
+    // A later release rewrites the old schema in memory, so the option still has its effect.
+    let later = ["--pacemaker=2.1.5"];
+    assert_eq!(count("option-moved", "cib.crm", &text("1.1.12"), &later), 0);
 
     let sandbox = Sandbox::new(&[("cib.crm", b"property default-resource-stickiness=100\n")]);
     let lines = sandbox.lines_of("option-moved", &["cib.crm"]);

@@ -4,6 +4,7 @@ use super::Upgrade;
 use crate::cib::gap::Gap;
 use crate::cib::{Attr, AttributeSet, NvPair};
 use crate::cluster::Cluster;
+use crate::cluster::release::known_release;
 use crate::facts::{self, Retired};
 use crate::value::Version;
 use crate::xml::Root;
@@ -78,12 +79,16 @@ pub fn current_effect(cluster: &Cluster<'_>, retired: &Retired) -> Option<Upgrad
     let running = cluster.known_version?;
     let newest = facts::newest_schema(running);
     let named = cluster.cib.validate_with.as_ref();
-    let own = named.and_then(|name| facts::schema(name.as_str()));
+    let parsed = cluster.parsed();
+    // crm and pcs show no schema. It is assumed to be the newest one of the release in `dc-version`, or else the current one.
+    let own = if parsed.has_gap(Gap::Schema) {
+        known_release(cluster.cib, None).and_then(|(writer, _)| facts::newest_schema(writer))
+    } else {
+        named.and_then(|name| facts::schema(name.as_str()))
+    };
+    let may_be_older = parsed.root == Root::Section && !parsed.has_gap(Gap::Schema);
     let is_rewritten = retired.schema.is_some_and(|schema| {
         let is_older = own.is_some_and(|own| own.version < schema);
-        // crm and pcs show no schema. It is assumed to be the current one, as after an ordinary upgrade.
-        let parsed = cluster.parsed();
-        let may_be_older = parsed.root == Root::Section && !parsed.has_gap(Gap::Schema);
         (is_older || may_be_older) && newest.is_some_and(|newest| newest.version >= schema)
     });
     if is_rewritten {
