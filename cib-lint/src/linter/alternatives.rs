@@ -120,12 +120,16 @@ pub(super) fn is_between_branches(found: &Diagnostic, translation: &Translation)
         .filter(|it| it.file == FileId::Cib)
         .map(|it| it.span);
     let mut spans = related.clone().chain([finding.primary.span]);
+    let may_exclude = |one, other| {
+        // Bans often have a guard each, such as "unless it exists", and then all of them run.
+        if found.rule.id == ids::RESOURCE_WITHOUT_NODE {
+            translation.differ_by_variables(one, other)
+        } else {
+            translation.may_exclude(one, other)
+        }
+    };
     traits(found.rule).reports_conflict
-        && spans.any(|one| {
-            related
-                .clone()
-                .any(|other| translation.may_exclude(one, other))
-        })
+        && spans.any(|one| related.clone().any(|other| may_exclude(one, other)))
 }
 
 /// Returns whether a finding takes two placeholders of one line for the same object, as in `colocation c inf: <rsc> <rsc>`.

@@ -353,6 +353,11 @@ impl Translation {
         self.branches.may_exclude(one, other)
     }
 
+    /// Returns whether variables or the host choose between the tasks at two spans of the original text.
+    pub fn differ_by_variables(&self, one: Span, other: Span) -> bool {
+        self.branches.differ_by_variables(one, other)
+    }
+
     /// Returns an error if the text has [`alternatives`](Self::alternatives), for callers that need one configuration.
     /// Examples and excerpts beside that configuration do not count.
     pub fn ambiguity(&self) -> Option<SyntaxError> {

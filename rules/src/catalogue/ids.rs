@@ -43,3 +43,4 @@ pub const SERVICE_WITHOUT_FAILOVER: &str = location::service_without_failover::R
 pub const WATCHDOG_FENCING_WITHOUT_TIE_BREAKER: &str =
     quorum::watchdog_fencing_without_tie_breaker::RULE.id;
 pub const RESOURCE_WITHOUT_MONITOR: &str = primitives::resource_without_monitor::RULE.id;
+pub const RESOURCE_WITHOUT_NODE: &str = location::resource_without_node::RULE.id;

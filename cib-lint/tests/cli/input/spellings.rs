@@ -254,16 +254,26 @@ fn equal_conditions_on_other_values_differ() {
 }
 
 #[test]
-fn bans_of_different_branches_leave_a_node() {
-    for (between, findings) in [("else", 0), ("", 1)] {
-        let script = format!(
-            "pcs cluster setup lab a b\npcs resource create vip Dummy\nif [ $1 = east ]; then\n\
-             pcs constraint location vip avoids a\n{between}\npcs constraint location vip avoids b\nfi\n"
-        );
-        assert_eq!(
-            count("resource-without-node", "setup.sh", &script, &[]),
-            findings,
-            "{script}"
-        );
+fn bans_leave_a_node_only_if_variables_choose() {
+    let setup = ["pcs cluster setup lab a b", "pcs resource create vip Dummy"];
+    let ban = |node| format!("pcs constraint location vip avoids {node}");
+    for (conditions, findings) in [
+        (["site == 'east'", "site == 'west'"], 0),
+        (["site == 'east'", "site == 'east'"], 1),
+        (["a_ban not in out.stdout", "b_ban not in out.stdout"], 1),
+    ] {
+        let text = play(&[
+            setup[0],
+            setup[1],
+            "pcs constraint\n      register: out",
+            &format!("{}\n      when: {}", ban("a"), conditions[0]),
+            &format!("{}\n      when: {}", ban("b"), conditions[1]),
+        ]);
+        let found = count("resource-without-node", "site.yml", &text, &[]);
+        assert_eq!(found, findings, "{text}");
     }
+
+    let guarded = |node| format!("if ! grep -q {node} done.txt; then\n{}\nfi\n", ban(node));
+    let script = format!("{}\n{}{}", setup.join("\n"), guarded("a"), guarded("b"));
+    assert_eq!(count("resource-without-node", "setup.sh", &script, &[]), 1);
 }

@@ -24,16 +24,8 @@ impl Branches {
 
     /// Returns whether two spans are in different examples, or in commands with different conditions.
     pub(in crate::readers) fn may_exclude(&self, one: Span, other: Span) -> bool {
-        let branch = |span: Span| {
-            let before = self
-                .0
-                .partition_point(|(own, _)| own.start() <= span.start());
-            self.0[..before]
-                .last()
-                .filter(|(own, _)| span.start() <= own.end())
-        };
         let (Some((one, conditions)), Some((other, other_conditions))) =
-            (branch(one), branch(other))
+            (self.branch_at(one), self.branch_at(other))
         else {
             return false;
         };
@@ -48,5 +40,28 @@ impl Branches {
             || adds_variables(other_conditions, conditions);
         // The examples of a guide have no conditions.
         one != other && (conditions.is_empty() || other_conditions.is_empty() || !run_together)
+    }
+
+    /// Returns whether each of two spans is in a task with a condition on variables or the host that the other lacks.
+    pub(in crate::readers) fn differ_by_variables(&self, one: Span, other: Span) -> bool {
+        let (Some((_, one)), Some((_, other))) = (self.branch_at(one), self.branch_at(other))
+        else {
+            return false;
+        };
+        let has_own = |own: &[Condition], others: &[Condition]| {
+            own.iter().any(|it| {
+                (matches!(it, Condition::Named(_)) || it.is_constant()) && !others.contains(it)
+            })
+        };
+        has_own(one, other) && has_own(other, one)
+    }
+
+    fn branch_at(&self, span: Span) -> Option<&(Span, Vec<Condition>)> {
+        let before = self
+            .0
+            .partition_point(|(own, _)| own.start() <= span.start());
+        self.0[..before]
+            .last()
+            .filter(|(own, _)| span.start() <= own.end())
     }
 }
