@@ -13,10 +13,12 @@ pub(crate) mod activation;
 mod affected;
 pub(crate) mod disturbance;
 pub(crate) mod faults;
+mod help;
 mod remedy;
 
-pub(crate) use activation::{with_activation, with_next_step};
+pub(crate) use activation::with_activation;
 pub use affected::Affected;
+pub use help::{Help, StepList};
 pub(crate) use remedy::{describe_option_removal, describe_replacement, describe_setting};
 
 use std::borrow::Cow;
@@ -52,7 +54,7 @@ pub struct Finding {
     /// Other locations that help to explain the problem.
     pub related: Vec<Label>,
     /// Advice on how to fix the problem.
-    pub help: Option<String>,
+    pub help: Option<Help>,
     /// The object that the finding is about, identified without line numbers.
     pub subject: Subject,
     /// The objects that the finding stands for. Empty if that is always just its subject, or the whole cluster.
@@ -250,7 +252,7 @@ impl Finding {
 
     /// Sets the advice on how to fix the problem.
     #[must_use]
-    pub fn help(mut self, help: impl Into<String>) -> Self {
+    pub fn help(mut self, help: impl Into<Help>) -> Self {
         self.help = Some(help.into());
         self
     }

@@ -3,7 +3,7 @@
 pub(crate) use cib_model::text::quote_value;
 
 pub(crate) use crate::context::Context;
-pub(crate) use crate::finding::{Affected, Finding, Subject};
+pub(crate) use crate::finding::{Affected, Finding, Help, Subject};
 pub(crate) use crate::fix::{Fix, Safety};
 pub(crate) use crate::references;
 pub(crate) use crate::rule::{Area, Category, Example, Rule};

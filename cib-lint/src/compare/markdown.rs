@@ -46,13 +46,25 @@ pub(crate) fn folded_changes(report: &DiffReport, out: &mut dyn Write) -> io::Re
 
 /// Writes one line after a bold label, or several as a list below it.
 pub(crate) fn labelled(label: &str, lines: &[String], out: &mut dyn Write) -> io::Result<()> {
+    labelled_markup(
+        label,
+        &Vec::from_iter(lines.iter().map(|line| inline(line))),
+        out,
+    )
+}
+
+/// Like [`labelled`], for lines that are Markdown already.
+pub(crate) fn labelled_markup(
+    label: &str,
+    lines: &[String],
+    out: &mut dyn Write,
+) -> io::Result<()> {
     match lines {
         [] => Ok(()),
-        [line] => writeln!(out, "\n**{label}:** {}", inline(line)),
+        [line] => writeln!(out, "\n**{label}:** {line}"),
         _ => {
             writeln!(out, "\n**{label}:**\n")?;
-            let omitted =
-                write_limited(lines.iter().map(|line| format!("- {}", inline(line))), out)?;
+            let omitted = write_limited(lines.iter().map(|line| format!("- {line}")), out)?;
             write_omitted(omitted, out)
         }
     }

@@ -149,9 +149,9 @@ fn warn_of_outage(finding: &mut ReportedFinding, outage: &Effect) {
     if finding.suggestion.is_some() {
         return;
     }
-    if let Some(help) = &mut finding.help {
-        let suggestion = Suggestion::new(help.clone(), None, Language::Xml, Some(outage.clone()));
-        *help = suggestion.help();
+    if let Some(help) = finding.help_with_steps() {
+        let suggestion = Suggestion::new(help, None, Language::Xml, Some(outage.clone()));
+        finding.set_help(Some(suggestion.help()));
         finding.suggestion = Some(Box::new(suggestion));
     }
 }

@@ -89,9 +89,10 @@ pub(crate) fn describe_entry(rule: &Rule, subject: &str, now: Option<DateTime>) 
 pub(super) fn offer_allow(found: &mut Diagnostic) {
     if traits(found.rule).is_often_accepted
         && found.severity() > Severity::Info
-        && let Some(help) = &mut found.finding.help
+        && let Some(help) = found.finding.help.take()
     {
         let entry = describe_entry(found.rule, "", None);
-        *help = format!("{help}; to accept the risk instead, add {entry}");
+        found.finding.help =
+            Some(help.with_remark(&format!("to accept the risk instead, add {entry}")));
     }
 }

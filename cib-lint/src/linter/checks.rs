@@ -111,7 +111,7 @@ impl Check {
         }
 
         for finding in &mut outcome.findings {
-            finding.help.clone_from(&self.help);
+            finding.help = self.help.as_deref().map(Into::into);
         }
         outcome
     }

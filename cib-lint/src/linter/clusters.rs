@@ -189,7 +189,7 @@ fn add_findings(
 
         // Later steps add a command to the help of the finding.
         if found.core.classification != Classification::NOT_CORE || causes.contains(&found.id) {
-            found.core.help.clone_from(&found.finding.help);
+            found.core.help = found.finding.help.as_deref().map(str::to_owned);
         }
         let source_of = |file| Some(&sources[index_of(file)?]);
         let finding = found.into_reported(secrets, &sources[file], source_of);

@@ -90,13 +90,13 @@ impl Diagnostic {
             }
         }
 
-        ReportedFinding {
+        let mut reported = ReportedFinding {
             rule: self.rule,
             severity,
             message: finding.message,
             primary: Location::new(finding.primary.span, finding.primary.text, source),
             related,
-            help: finding.help,
+            help: None,
             subject: truncate_id(finding.subject),
             fix: finding
                 .fix
@@ -113,11 +113,14 @@ impl Diagnostic {
             owner: self.owner,
             plural: finding.plural,
             proposal: self.proposal,
+            steps: None,
             suggestion: None,
             is_fix_unverified: false,
             has_expired_allow: false,
             shared: None,
-        }
+        };
+        reported.set_help(finding.help);
+        reported
     }
 
     /// Redacts secrets from all texts that a report can show. The edits of the fix and the proposal keep them.
@@ -130,11 +133,14 @@ impl Diagnostic {
         let finding = &mut self.finding;
         let mut texts = vec![&mut finding.message, &mut finding.primary.text];
         texts.extend(finding.related.iter_mut().map(|label| &mut label.text));
-        texts.extend(finding.help.iter_mut().chain(&mut self.core.help));
+        texts.extend(&mut self.core.help);
         texts.extend(finding.fix.as_mut().map(|fix| &mut fix.title));
         texts.extend(finding.plural.as_mut().map(Cow::to_mut));
         for text in texts {
             secrets.hide_in_message(text);
+        }
+        if let Some(help) = &mut finding.help {
+            help.edit_parts(|part| secrets.hide_in_message(part));
         }
         secrets.hide_in_value(&mut finding.subject.id);
         if let Some(concerned) = &mut self.core.concerned {

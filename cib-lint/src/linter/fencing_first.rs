@@ -5,6 +5,7 @@
 use cib_model::Cluster;
 use cib_model::internal::cannot_join;
 use cib_model::text::{prose_list, quote_value, truncated_list};
+use cib_rules::finding::{Finding, Help};
 use cib_rules::internal::{
     CoreCheck, missing_members, risk_of_enabling_fencing, split_warning, traits,
 };
@@ -25,27 +26,25 @@ pub(super) fn put_fencing_first(original: Analysis<'_>, found: &mut Found) {
     }
     let verdicts = verdicts(original, found);
     let cluster = original.cluster;
-    let mut steps = Vec::new();
     // With its new quorum, this side fences the nodes that it cannot see.
-    steps.extend(split_warning(cluster, &missing_members(cluster)));
-    if let Some(step) = first_step(cluster, &verdicts) {
-        let order = if steps.is_empty() { "first" } else { "next," };
-        steps.push(format!("{order} {step}"));
-    }
-    if steps.is_empty() {
-        return;
-    }
+    let warning = split_warning(cluster, &missing_members(cluster)).map(Help::from);
+    let steps = match (warning, first_step(cluster, &verdicts)) {
+        (Some(warning), Some(step)) => warning.join("; next, ", step),
+        (Some(warning), None) => warning,
+        (None, Some(step)) => Help::first(step),
+        (None, None) => return,
+    };
 
-    let steps = steps.join("; ");
     let waiting = found.iter_mut().filter(|found| found.finding.needs_fencing);
-    for help in waiting.filter_map(|found| found.finding.help.as_mut()) {
-        // "did you mean `two_node`?"
-        *help = if help.contains('?') {
-            format!("{steps}; {help}")
-        } else {
-            let rest = help.strip_prefix("first ").unwrap_or(help);
-            format!("{steps}; then {rest}")
-        };
+    for Finding { help, .. } in waiting.map(|found| &mut found.finding) {
+        *help = help.take().map(|help| {
+            // "did you mean `two_node`?"
+            if help.contains('?') {
+                steps.clone().join("; ", help)
+            } else {
+                steps.clone().then(help.without_first())
+            }
+        });
     }
 }
 

@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 use cib_model::SourceFile;
 use cib_model::input::FileKind;
 use cib_model::secrets::Secrets;
-use cib_rules::finding::Finding;
+use cib_rules::finding::{Finding, Help};
 use cib_rules::{Category, Safety};
 use foldhash::{HashMap, HashSet};
 use previewer::Previewer;
@@ -76,11 +76,11 @@ pub(super) fn add_disturbance(finding: &mut Finding) {
     }
 }
 
-fn with_disturbance(advice: String, disturbance: Option<&str>) -> String {
-    match disturbance {
-        Some(effect) => format!("{advice} ({effect})"),
-        None => advice,
+fn with_disturbance(mut advice: Help, disturbance: Option<&str>) -> Help {
+    if let Some(effect) = disturbance {
+        advice.push_str(&format!(" ({effect})"));
     }
+    advice
 }
 
 impl Review {
@@ -106,7 +106,7 @@ impl Review {
                     fix.safety = Safety::Unsafe;
                 }
                 if let Some(suggestion) = preview.suggestion {
-                    finding.help = Some(suggestion.help());
+                    finding.set_help(Some(suggestion.help()));
                     let has_parts = suggestion.command.is_some() || suggestion.effect.is_some();
                     finding.suggestion = has_parts.then(|| Box::new(suggestion));
                 }

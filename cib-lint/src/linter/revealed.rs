@@ -67,8 +67,12 @@ fn mention_disabled_device(cluster: &Cluster<'_>, finding: &mut Finding) {
         cluster.is_stopped(&cluster.fence_device(id)?.resource)?;
         Some(quote_value(id))
     });
-    if let (Some(device), Some(help)) = (disabled, &mut finding.help) {
-        *help = format!("if you enable {device}, {help}");
+    if let Some(device) = disabled {
+        let condition = format!("if you enable {device},");
+        finding.help = finding
+            .help
+            .take()
+            .map(|help| help.introduced_by(&condition));
     }
 }
 

@@ -10,9 +10,10 @@ use cib_rules::Severity;
 
 use super::common::problems::{Problem, by_urgency, problems};
 use super::common::repository_path;
+use super::markdown::help_in_one_line;
 use crate::change::Predictions;
 use crate::compare::DiffReport;
-use crate::compare::markdown::{folded_changes, labelled};
+use crate::compare::markdown::{folded_changes, labelled, labelled_markup};
 use crate::linter::core_checks::CoreResult;
 use crate::linter::review::{ClusterResult, Past, Review};
 use crate::report::core_outcome::Words;
@@ -262,18 +263,18 @@ fn write_findings(
         if Some(file) != main_file {
             place = format!("{file}, {place}");
         }
-        let mut line = format!(
+        let mut line = inline(&format!(
             "{}, {place}: {} ({})",
             problem.severity,
             problem.text("; "),
             finding.rule.id
-        );
-        if let Some(help) = &finding.help {
+        ));
+        if let Some(help) = help_in_one_line(finding) {
             line = format!("{line}. Help: {help}");
         }
         lines.push(line);
     }
-    labelled("New", &lines, out)?;
+    labelled_markup("New", &lines, out)?;
 
     let (mut warnings, mut unread, mut omitted) = (Vec::new(), Vec::new(), Vec::new());
     for entry in entries {

@@ -17,6 +17,7 @@ use super::common::problems::{MAX_LISTED, Problem, by_urgency, entries, merge_si
 use super::common::result_line::result_line;
 use super::common::summary::{profile_notes, suppressed_note};
 use crate::linter::review::Review;
+use crate::report::ReportedFinding;
 use crate::report::hints::{DIFF, UNSAFE_FIXES};
 use crate::report::not_checked::{Cause, lines};
 use crate::system::terminal::wrap;
@@ -174,15 +175,10 @@ impl TerminalView<'_> {
             writeln!(out, "{line}")?;
         }
 
-        // The advice of a rule can have further lines.
-        let mut lines = problem.first.finding.advice().unwrap_or_default().lines();
-        let help = lines.next().map(|line| ("help", line.to_owned()));
-        for (label, note) in problem.notes().into_iter().chain(help) {
+        for (label, note) in problem.notes() {
             writeln!(out, "{}", self.wrap(2, &format!("{label}: {note}")))?;
         }
-        for line in lines {
-            writeln!(out, "    {}", plain(line))?;
-        }
+        self.write_advice(finding, out)?;
 
         let suggestions = problem
             .members()
@@ -280,6 +276,29 @@ impl TerminalView<'_> {
     }
 
     /// Sanitizes and wraps a text, with a hanging indent.
+    fn write_advice(&self, finding: &ReportedFinding, out: &mut dyn Write) -> io::Result<()> {
+        let Some(list) = finding.advice_list() else {
+            // The advice of a rule can have further lines.
+            let mut lines = finding.advice().unwrap_or_default().lines();
+            if let Some(line) = lines.next() {
+                writeln!(out, "{}", self.wrap(2, &format!("help: {line}")))?;
+            }
+            return lines.try_for_each(|line| writeln!(out, "    {}", plain(line)));
+        };
+
+        let heading = format!("help: {}", list.introduction.unwrap_or_default());
+        writeln!(out, "{}", self.wrap(2, heading.trim_end()))?;
+        for (number, step) in (1..).zip(list.steps) {
+            let label = format!("    {number}. ");
+            let text = wrap(&plain(step), label.len(), self.options.terminal.width);
+            writeln!(out, "{label}{text}")?;
+        }
+        match list.remark {
+            Some(remark) => writeln!(out, "{}", self.wrap(4, remark)),
+            None => Ok(()),
+        }
+    }
+
     fn wrap(&self, indent: usize, text: &str) -> String {
         " ".repeat(indent) + &wrap(&plain(text), indent + 2, self.options.terminal.width)
     }

@@ -7,6 +7,7 @@ use super::common::problems::{Problem, by_urgency, problems};
 use super::common::result_line::result_line;
 use super::common::{core_rows, fleet};
 use crate::linter::review::Review;
+use crate::report::ReportedFinding;
 use crate::text::markdown::{MAX_COMMENT_BYTES, inline, shorten};
 
 /// Writes the outcome as a heading, a table with each cause and its consequences, and a list of the core checks and
@@ -120,8 +121,20 @@ fn write(
             finding.primary.start.line,
             inline(&problem.text("; ")),
             finding.rule.id,
-            inline(finding.help.as_deref().unwrap_or_default()),
+            help_in_one_line(finding).unwrap_or_default(),
         )?;
     }
     Ok(())
+}
+
+/// Returns the help of a finding. Its list of steps is HTML, because a table cell cannot have further lines.
+pub(super) fn help_in_one_line(finding: &ReportedFinding) -> Option<String> {
+    let Some(list) = finding.help_list() else {
+        return finding.help.as_deref().map(inline);
+    };
+    let mut text = inline(list.introduction.unwrap_or_default()) + "<ol>";
+    for step in list.steps {
+        text.extend(["<li>", &inline(step), "</li>"]);
+    }
+    Some(text + "</ol>" + &inline(list.remark.unwrap_or_default()))
 }

@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 use std::fmt;
 
+use cib_rules::finding::{Help, StepList};
 use cib_rules::{Rule, Severity, Subject};
 
 use super::core_role::{CoreRole, NodeHarm};
@@ -55,6 +56,8 @@ pub struct ReportedFinding {
     pub(crate) plural: Option<Cow<'static, str>>,
     /// The change that the rule proposes, until a preview has turned it into a suggestion. It can contain secrets.
     pub(crate) proposal: Option<Box<Proposal>>,
+    /// The help with its steps, if it has enough for a list.
+    pub(crate) steps: Option<Box<Help>>,
     /// The parts of the help, if it has a command or an effect.
     pub(crate) suggestion: Option<Box<Suggestion>>,
     pub(crate) is_fix_unverified: bool,
@@ -115,6 +118,31 @@ impl ReportedFinding {
             Some(suggestion) => Some(&suggestion.advice),
             None => self.help.as_deref(),
         }
+    }
+
+    /// Returns the steps of the [advice](Self::advice), if it has enough for a list.
+    pub(crate) fn advice_list(&self) -> Option<StepList<'_>> {
+        match &self.suggestion {
+            Some(suggestion) => suggestion.advice.list(),
+            None => self.help_list(),
+        }
+    }
+
+    /// Returns the steps of the help, if it has enough for a list.
+    pub(crate) fn help_list(&self) -> Option<StepList<'_>> {
+        self.steps.as_ref()?.list()
+    }
+
+    /// Returns a copy of the help that can be extended.
+    pub(crate) fn help_with_steps(&self) -> Option<Help> {
+        let steps = self.steps.as_deref().cloned();
+        steps.or_else(|| self.help.as_deref().map(Help::from))
+    }
+
+    pub(crate) fn set_help(&mut self, help: Option<Help>) {
+        let listed = help.as_ref().filter(|help| help.list().is_some());
+        self.steps = listed.cloned().map(Box::new);
+        self.help = help.map(Help::into_string);
     }
 
     /// Returns the [affected](Self::affected) objects, each with the degree of its problem.

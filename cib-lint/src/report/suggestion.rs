@@ -11,6 +11,7 @@ use cib_model::change::Change;
 use cib_model::secrets::Secrets;
 use cib_model::text::Language;
 use cib_rules::Fix;
+use cib_rules::finding::Help;
 
 use super::effect::Effect;
 
@@ -36,7 +37,7 @@ pub(crate) struct Proposal {
     pub(crate) document: Document,
     /// The position of the finding among those of its rule, and the position of the rule.
     pub(crate) turn: (usize, usize),
-    pub(crate) advice: Option<String>,
+    pub(crate) advice: Option<Help>,
     /// What the rule knows about the effect of the advice. The simulated effect of a command replaces it.
     pub(crate) disturbance: Option<String>,
     pub(crate) changes: Vec<Change>,
@@ -50,14 +51,14 @@ pub(crate) struct Proposal {
 /// The parts of a finding's help.
 #[derive(Debug, Clone)]
 pub(crate) struct Suggestion {
-    pub(crate) advice: String,
+    pub(crate) advice: Help,
     pub(crate) command: Option<String>,
     pub(crate) effect: Option<Effect>,
 }
 
 impl Suggestion {
     pub(crate) fn new(
-        mut advice: String,
+        mut advice: Help,
         mut command: Option<String>,
         language: Language,
         effect: Option<Effect>,
@@ -82,7 +83,9 @@ impl Suggestion {
 
     pub(crate) fn redacted(&self, secrets: &Secrets<'_>) -> Self {
         let mut redacted = self.clone();
-        secrets.hide_in_message(&mut redacted.advice);
+        redacted
+            .advice
+            .edit_parts(|part| secrets.hide_in_message(part));
         redacted.effect = redacted.effect.map(|effect| effect.redacted(secrets));
         if let Some(command) = &self.command {
             let quoted = format!("`{command}`");
@@ -96,10 +99,10 @@ impl Suggestion {
         redacted
     }
 
-    pub(crate) fn help(&self) -> String {
+    pub(crate) fn help(&self) -> Help {
         let mut help = self.advice.clone();
         if let Some(effect) = self.effect_summary() {
-            help.extend([" (this ", effect, ")"]);
+            help.push_str(&format!(" (this {effect})"));
         }
         if let Some(command) = &self.command {
             append_code(&mut help, "\n", command);
@@ -108,7 +111,7 @@ impl Suggestion {
     }
 }
 
-fn append_code(text: &mut String, separator: &str, code: &str) {
+fn append_code(text: &mut Help, separator: &str, code: &str) {
     let colon = if text.ends_with('?') { "" } else { ":" };
-    text.extend([colon, separator, "`", code, "`"]);
+    text.push_str(&format!("{colon}{separator}`{code}`"));
 }

@@ -80,7 +80,7 @@ impl<'s> Outlook<'s> {
             return Some(verdict.advice_after_failure());
         }
         // After a probe, its report has the remaining steps.
-        (!verdict.has_passed_probe).then(|| failed_fencing_advice(cluster, self.node))
+        (!verdict.has_passed_probe).then(|| failed_fencing_advice(cluster, self.node).into_string())
     }
 
     /// Returns all obstacles, with the time and reason of the last failed attempt.

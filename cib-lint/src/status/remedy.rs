@@ -275,7 +275,7 @@ impl<'v> Remedies<'_, 'v> {
         let cluster = self.snapshot.cluster;
         cluster.node(name).filter(|it| it.kind != NodeKind::Guest)?;
         if cannot_join(cluster, name) {
-            return Some(Remedy::advice(absent_node_advice(cluster, name)));
+            return Some(Remedy::advice(&*absent_node_advice(cluster, name)));
         }
 
         let quoted = quote_value(name);
@@ -291,7 +291,7 @@ impl<'v> Remedies<'_, 'v> {
                     .is_some_and(|it| it.kind == NodeKind::Member)
                     && !is_in_membership(cluster, name);
                 return Some(Remedy::advice(if is_lost {
-                    absent_node_advice(cluster, name)
+                    absent_node_advice(cluster, name).into_string()
                 } else {
                     confirmation_advice(cluster, name)
                 }));
@@ -315,7 +315,7 @@ impl<'v> Remedies<'_, 'v> {
             ),
         };
         let Some(retry) = Retry::new(cluster, name) else {
-            return Some(Remedy::advice(failed_fencing_advice(cluster, name)));
+            return Some(Remedy::advice(&*failed_fencing_advice(cluster, name)));
         };
         let advice = format!("{repair}, then {}run", retry.preparation);
         let effect = format!("this reboots {quoted}; {}", retry.fallback);

@@ -7,7 +7,7 @@ use cib_model::internal::{
     corosync_reads_at_start, reload_endangers_sbd,
 };
 
-use super::Finding;
+use super::{Finding, Help};
 
 const RELOAD: &str = "run `corosync-cfgtool -R`";
 const RELOAD_WITHOUT_SBD: &str =
@@ -23,8 +23,12 @@ const DEVICE: &str =
     "a quorum device also needs `corosync-qdevice` started or restarted on each node";
 
 /// Appends the steps that load settings or sections such as `quorum.two_node` to the advice that edits them.
-pub(crate) fn with_activation(advice: &str, cluster: &Cluster<'_>, settings: &[&str]) -> String {
-    with_next_step(advice, &loading_steps(cluster, settings))
+pub(crate) fn with_activation(
+    advice: impl Into<Help>,
+    cluster: &Cluster<'_>,
+    settings: &[&str],
+) -> Help {
+    advice.into().then(loading_steps(cluster, settings))
 }
 
 /// Returns the steps that put a change of these settings into effect. With `may_concern_one_node`, the running nodes
@@ -36,17 +40,17 @@ pub fn activation_steps(
 ) -> String {
     // A stop of the whole cluster also loads any change of the votes.
     if !settings.iter().copied().any(corosync_needs_same_value) {
-        return loading_steps(cluster, settings);
+        return loading_steps(cluster, settings).into_string();
     }
     let step = if may_concern_one_node {
         ON_ONE_OR_ALL_NODES
     } else {
         ON_ALL_NODES
     };
-    with_device_step(step.to_owned(), settings)
+    with_device_step(step.into(), settings).into_string()
 }
 
-fn loading_steps(cluster: &Cluster<'_>, settings: &[&str]) -> String {
+fn loading_steps(cluster: &Cluster<'_>, settings: &[&str]) -> Help {
     let step = match reload_endangers_sbd(cluster, settings) {
         Some(true) => RESTART_FOR_SBD,
         _ if settings.iter().copied().any(corosync_needs_restart) => RESTART,
@@ -55,30 +59,19 @@ fn loading_steps(cluster: &Cluster<'_>, settings: &[&str]) -> String {
         None => RELOAD_WITHOUT_SBD,
     };
     with_device_step(
-        format!("copy corosync.conf to all nodes, and {step}"),
+        Help::from("copy corosync.conf to all nodes").and(step),
         settings,
     )
 }
 
-/// Appends a step to advice, which may be a question.
-pub(crate) fn with_next_step(advice: &str, step: &str) -> String {
-    // "did you mean `two_node`?"
-    let joint = if advice.ends_with('?') {
-        " Afterwards,"
-    } else {
-        "; then"
-    };
-    format!("{advice}{joint} {step}")
-}
-
-fn with_device_step(text: String, settings: &[&str]) -> String {
+fn with_device_step(steps: Help, settings: &[&str]) -> Help {
     if settings
         .iter()
         .any(|name| name.starts_with("quorum.device"))
     {
-        return format!("{text}; {DEVICE}");
+        return steps.join("; ", DEVICE);
     }
-    text
+    steps
 }
 
 impl Finding {
@@ -122,8 +115,11 @@ impl Finding {
 
         if settings.iter().copied().any(corosync_needs_same_value) {
             let steps = activation_steps(cluster, &settings, self.may_concern_one_node);
-            let joint = if help.ends_with('?') { " If so," } else { ";" };
-            *help = format!("{help}{joint} {steps}");
+            if help.ends_with('?') {
+                help.push_str(&format!(" If so, {steps}"));
+            } else {
+                *help = help.clone().with_remark(&steps);
+            }
             return;
         }
 
@@ -140,6 +136,6 @@ impl Finding {
                 }
             }
         }
-        *help = with_activation(help, cluster, &settings);
+        *help = with_activation(help.clone(), cluster, &settings);
     }
 }

@@ -10,7 +10,7 @@ use cib_model::text::{prose_list, quote_value, shell_word};
 use cib_model::{Cluster, Version};
 
 use crate::context::Context;
-use crate::finding::with_activation;
+use crate::finding::{Help, with_activation};
 use crate::shared::corosync::relies_on_watchdog;
 use crate::shared::quorum_advice::{two_node_advice, two_node_setting};
 
@@ -18,14 +18,15 @@ use crate::shared::quorum_advice::{two_node_advice, two_node_setting};
 const FORGETS_NODES_SINCE: Version = Version::new(3, 0, 0);
 
 /// Returns the advice for a node that is not online.
-pub fn absent_node_advice(cluster: &Cluster<'_>, node: &str) -> String {
+pub fn absent_node_advice(cluster: &Cluster<'_>, node: &str) -> Help {
     let name = quote_value(node);
     let kind = cluster.node(node).map(|node| node.kind);
     if matches!(kind, Some(NodeKind::Remote | NodeKind::Guest)) {
-        return format!(
-            "start `pacemaker_remote` on {name}; then run `crm_resource --cleanup --resource {}`",
+        let cleanup = format!(
+            "run `crm_resource --cleanup --resource {}`",
             shell_word(node)
         );
+        return Help::from(format!("start `pacemaker_remote` on {name}")).then(cleanup);
     }
 
     if cannot_join(cluster, node) {
@@ -34,32 +35,33 @@ pub fn absent_node_advice(cluster: &Cluster<'_>, node: &str) -> String {
 
     let start = start_advice(cluster, &[node]);
     if let Some(otherwise) = wait_for_all_advice(cluster) {
-        return format!("{start}; {otherwise}");
+        return start.join("; ", otherwise);
     }
 
-    let otherwise = if expected_state(cluster, node) == Some("down") {
-        "if it is gone for good,".to_owned()
+    let removal = removal_from_corosync(cluster, node)
+        .join("; finally, ", removal_from_pacemaker(cluster, node))
+        .prefixed("if it is gone for good, ");
+    if expected_state(cluster, node) == Some("down") {
+        return start.join("; ", removal);
+    }
+    let condition = if lacks_quorum(cluster) {
+        ""
     } else {
-        let condition = if lacks_quorum(cluster) {
-            ""
-        } else {
-            "if it stays down, "
-        };
-        let confirmation = confirmation_advice(cluster, node);
-        format!("{condition}{confirmation}; after that, if it is gone for good,")
+        "if it stays down, "
     };
-    format!(
-        "{start}; {otherwise} {}; finally, {}",
-        removal_from_corosync(cluster, node),
-        removal_from_pacemaker(cluster, node)
-    )
+    let confirmation = confirmation_advice(cluster, node);
+    start
+        .join("; ", format!("{condition}{confirmation}"))
+        .join("; after that, ", removal)
 }
 
 /// Returns the advice to bring missing cluster nodes back.
-pub(crate) fn start_advice(cluster: &Cluster<'_>, nodes: &[&str]) -> String {
+pub(crate) fn start_advice(cluster: &Cluster<'_>, nodes: &[&str]) -> Help {
     match split_warning(cluster, nodes) {
-        Some(warning) => format!("{warning}; if the cluster is stopped there, start it"),
-        None => format!("start the cluster on {} first", list_nodes(nodes)),
+        Some(warning) => {
+            Help::from(warning).join("; ", "if the cluster is stopped there, start it")
+        }
+        None => format!("start the cluster on {} first", list_nodes(nodes)).into(),
     }
 }
 
@@ -81,10 +83,14 @@ pub fn split_warning(cluster: &Cluster<'_>, nodes: &[&str]) -> Option<String> {
 }
 
 /// Puts the [`split_warning`] before the advice about a node, if it applies.
-pub(crate) fn after_split_warning(cluster: &Cluster<'_>, node: &str, advice: String) -> String {
+pub(crate) fn after_split_warning(
+    cluster: &Cluster<'_>,
+    node: &str,
+    advice: impl Into<Help>,
+) -> Help {
     match split_warning(cluster, &[node]) {
-        Some(warning) => format!("{warning}; {advice}"),
-        None => advice,
+        Some(warning) => Help::from(warning).join("; ", advice),
+        None => advice.into(),
     }
 }
 
@@ -94,7 +100,7 @@ fn list_nodes(nodes: &[&str]) -> String {
 
 /// Returns the advice to continue without the nodes that `wait_for_all` waits for, if that blocks the cluster. It has a
 /// condition, so it is never offered as a command, and must follow the [`split_warning`].
-pub fn wait_for_all_advice(cluster: &Cluster<'_>) -> Option<String> {
+pub fn wait_for_all_advice(cluster: &Cluster<'_>) -> Option<Help> {
     const CANCEL: &str =
         "cancel `wait_for_all` with `corosync-cmapctl -s quorum.cancel_wait_for_all u8 1`";
     if !is_blocked_by_wait_for_all(cluster) {
@@ -122,27 +128,27 @@ pub fn wait_for_all_advice(cluster: &Cluster<'_>) -> Option<String> {
     let unclean = missing.iter().copied().filter(|node| is_unclean(node));
     let (unfenceable, fenced): (Vec<_>, Vec<_>) = unclean.partition(|node| lacks_fencing(node));
     // Watchdog fencing only assumes that a node without quorum has reset itself.
-    let mut steps = vec![
+    let mut steps = Help::from(
         if fenced.len() == missing.len() && !relies_on_watchdog(cluster) {
             format!("{cancel}: Pacemaker then fences {names}")
         } else {
             format!("{cancel} (otherwise resources can run twice, which can corrupt data)")
         },
-    ];
+    );
 
     // No service starts while Pacemaker waits for a fencing that cannot succeed.
     if !unfenceable.is_empty() && cluster.fencing_enabled() != Some(false) {
-        steps.push(format!("then run {}", list_confirmations(&unfenceable)));
+        steps = steps.then(format!("run {}", list_confirmations(&unfenceable)));
     }
     // The reboot may start the node after all, so the user has to look again.
     if !fenced.is_empty() {
-        steps.push(format!(
+        steps = steps.join("; ", format!(
             "only if you find {} off after a failed attempt (a reboot fails if the node cannot start), run {}",
             list_members(&fenced),
             list_confirmations(&fenced)
         ));
     }
-    Some(steps.join("; "))
+    Some(steps)
 }
 
 fn list_members(nodes: &[&ClusterNode<'_>]) -> String {
@@ -156,7 +162,7 @@ fn list_confirmations(nodes: &[&ClusterNode<'_>]) -> String {
 }
 
 /// Returns the advice for a node that is not online, and that `corosync.conf` lacks.
-pub(crate) fn leftover_node_advice(cluster: &Cluster<'_>, node: &str) -> String {
+pub(crate) fn leftover_node_advice(cluster: &Cluster<'_>, node: &str) -> Help {
     let mut removal = removal_from_pacemaker(cluster, node);
     let quorum = Quorum::new(cluster, &Companions::default());
     if returns_after_removal(cluster, node)
@@ -164,14 +170,15 @@ pub(crate) fn leftover_node_advice(cluster: &Cluster<'_>, node: &str) -> String 
             .single_failures()
             .any(|(_, may_act)| may_act == Some(false))
     {
-        removal.insert_str(0, "first correct and load the votes, because restarting a node now would cause a loss of quorum; then ");
+        let votes = "correct and load the votes, because restarting a node now would cause a loss of quorum";
+        removal = Help::first(votes).then(removal);
     }
 
     // Without the confirmation, a lost node can return as unclean at the next failure, and block the recovery.
     if expected_state(cluster, node) != Some("member") {
         return removal;
     }
-    let advice = format!("{}; then {removal}", confirmation_advice(cluster, node));
+    let advice = Help::from(confirmation_advice(cluster, node)).then(removal);
     after_split_warning(cluster, node, advice)
 }
 
@@ -187,17 +194,17 @@ fn returns_after_removal(cluster: &Cluster<'_>, node: &str) -> bool {
     expected_state(cluster, node).is_some() && cluster.version < FORGETS_NODES_SINCE
 }
 
-fn removal_from_pacemaker(cluster: &Cluster<'_>, node: &str) -> String {
+fn removal_from_pacemaker(cluster: &Cluster<'_>, node: &str) -> Help {
     let advice = format!(
         "remove the node with `crm_node --force --remove {}`",
         shell_word(node)
     );
     if returns_after_removal(cluster, node) {
-        return format!(
-            "restart the cluster software on each remaining node in turn, which interrupts the services there, and then {advice} (without the restarts, the node reappears and blocks all services the next time the cluster starts)"
-        );
+        let restart = "restart the cluster software on each remaining node in turn, which interrupts the services there";
+        let reason = "without the restarts, the node reappears and blocks all services the next time the cluster starts";
+        return Help::from(restart).join(", and then ", format!("{advice} ({reason})"));
     }
-    advice
+    advice.into()
 }
 
 /// Returns the advice to tell Pacemaker that a node is off. It has a condition, so it is never offered as a command.
@@ -244,7 +251,7 @@ pub(crate) fn new_node_advice(cx: &Context<'_>, name: &str) -> Option<String> {
 }
 
 /// Returns the advice to remove one voter from `corosync.conf`, with the votes that the other nodes then need.
-fn removal_from_corosync(cluster: &Cluster<'_>, node: &str) -> String {
+fn removal_from_corosync(cluster: &Cluster<'_>, node: &str) -> Help {
     let quorum = Quorum::new(cluster, &Companions::default());
     let for_two_nodes = two_node_advice(cluster);
     let mut steps = vec!["remove it from `nodelist`"];
@@ -270,5 +277,5 @@ fn removal_from_corosync(cluster: &Cluster<'_>, node: &str) -> String {
         }
         _ => {}
     }
-    with_activation(&steps.join(", and "), cluster, &settings)
+    with_activation(steps.join(", and "), cluster, &settings)
 }

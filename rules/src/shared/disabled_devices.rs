@@ -46,7 +46,7 @@ impl<'c> TargetChecks<'c> {
         let (Some(step), Some(help)) = (self.0.get(device.id()), &finding.help) else {
             return finding;
         };
-        let help = format!("first {step}; then {help}");
+        let help = Help::first(step).then(help.clone());
         finding.help(help).after_first_step(true)
     }
 }

@@ -4,7 +4,7 @@ use cib_model::Cluster;
 use cib_model::internal::{is_in_membership, lacks_quorum};
 use cib_model::text::quote_value;
 
-use crate::finding::shell_safe_or;
+use crate::finding::{Help, shell_safe_or};
 use crate::shared::absent_nodes::{after_split_warning, confirmation_advice};
 use crate::shared::failures::PROBE_ADVICE;
 
@@ -41,27 +41,28 @@ impl Retry {
 }
 
 /// Returns all steps for a node that still waits to be fenced after a failed attempt.
-pub fn failed_fencing_advice(cluster: &Cluster<'_>, node: &str) -> String {
-    let repair = format!("{PROBE_ADVICE}, and fix the cause");
+pub fn failed_fencing_advice(cluster: &Cluster<'_>, node: &str) -> Help {
+    let repair = Help::from(format!("{PROBE_ADVICE}, and fix the cause"));
     if let Some(retry) = retry_steps(cluster, node) {
-        return format!("{repair}; then {retry}");
+        return repair.then(retry);
     }
-    let advice = format!("{repair}; {}", fallback_advice(cluster, node));
+    let advice = repair.join("; ", fallback_advice(cluster, node));
     after_split_warning(cluster, node, advice)
 }
 
 /// Returns the steps of [`failed_fencing_advice`] that remain once the devices of the node pass the probe.
-pub fn retry_advice(cluster: &Cluster<'_>, node: &str) -> String {
+pub fn retry_advice(cluster: &Cluster<'_>, node: &str) -> Help {
     retry_steps(cluster, node)
         .unwrap_or_else(|| after_split_warning(cluster, node, confirmation_advice(cluster, node)))
 }
 
-fn retry_steps(cluster: &Cluster<'_>, node: &str) -> Option<String> {
+fn retry_steps(cluster: &Cluster<'_>, node: &str) -> Option<Help> {
     let Retry {
         preparation,
         fallback,
     } = Retry::new(cluster, node)?;
-    Some(format!("{preparation}{}; {fallback}", retry_with(node)))
+    let retry = format!("{preparation}{}", retry_with(node));
+    Some(Help::from(retry).join("; ", fallback))
 }
 
 fn retry_with(node: &str) -> String {

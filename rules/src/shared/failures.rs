@@ -3,20 +3,22 @@
 use cib_model::Cluster;
 use cib_model::text::quote_value;
 
-use crate::finding::shell_safe_or;
+use crate::finding::{Help, shell_safe_or};
 
 /// The step that shows whether a fence device works, and why not.
 pub const PROBE_ADVICE: &str = "run `cib-lint fencing --live --probe`";
 
 /// Returns the advice to find the cause of a failure, and to clear it.
-pub(crate) fn cleanup_advice(cluster: &Cluster<'_>, resource: &str, node: &str) -> String {
+pub(crate) fn cleanup_advice(cluster: &Cluster<'_>, resource: &str, node: &str) -> Help {
     let first = match cluster.fence_device(resource) {
-        Some(_) => &format!("{PROBE_ADVICE} on {}, fix the cause", quote_value(node)),
-        None => "find out why it failed",
+        Some(_) => Help::from(format!("{PROBE_ADVICE} on {}", quote_value(node)))
+            .join(", ", "fix the cause"),
+        None => "find out why it failed".into(),
     };
-    format!(
-        "{first}, then run `crm_resource --cleanup --resource {} --node {}`",
+    let cleanup = format!(
+        "run `crm_resource --cleanup --resource {} --node {}`",
         shell_safe_or(resource, "ID"),
         shell_safe_or(node, "NODE")
-    )
+    );
+    first.join(", then ", cleanup)
 }

@@ -5,7 +5,7 @@
 use cib_model::Cluster;
 use cib_model::libvirt::LibvirtdConf;
 
-use crate::finding::{Finding, with_next_step};
+use crate::finding::Finding;
 
 /// Returns the quoted name of the daemon that reads a file.
 fn daemon(conf: &LibvirtdConf<'_>) -> String {
@@ -73,7 +73,7 @@ impl Finding {
     #[must_use]
     pub(crate) fn edits_daemon_conf(mut self, conf: &LibvirtdConf<'_>) -> Self {
         let step = format!("restart {}", daemon(conf));
-        self.help = self.help.map(|help| with_next_step(&help, &step));
+        self.help = self.help.map(|help| help.then(step));
         self
     }
 }

@@ -7,7 +7,7 @@ use cib_model::text::{prose_list, quote_value};
 use cib_model::value::Duration;
 
 use crate::context::Context;
-use crate::finding::{Finding, with_next_step};
+use crate::finding::{Finding, Help};
 use crate::shared::timeouts::TimeoutAdvice;
 use crate::shared::watchdog::{
     DEFAULT_SYNC_TIMEOUT, RESTART_EACH_NODE, WATCHDOG_VARIABLE, WatchdogTimes, enabling_phrase,
@@ -35,7 +35,7 @@ pub(crate) fn sbd_method(cx: &Context<'_>) -> &'static str {
 }
 
 /// Returns the advice to switch on watchdog fencing, in an order in which Pacemaker accepts the option.
-pub(crate) fn enabling_advice(cx: &Context<'_>) -> String {
+pub(crate) fn enabling_advice(cx: &Context<'_>) -> Help {
     let cluster = cx.cluster;
     let timeouts = TimeoutAdvice::new(cx);
     let sync_timeout = timeouts
@@ -51,38 +51,43 @@ pub(crate) fn enabling_advice(cx: &Context<'_>) -> String {
     if cluster.has_watchdog() {
         return match (watchdog, sync_timeout) {
             (Some(watchdog), Some(sync)) if watchdog <= sync => timeouts.watchdog_plan(sync),
-            _ => set_option,
+            _ => set_option.into(),
         };
     }
 
     if sbd_needs_disk(cx) {
         if Quorum::new(cluster, cx.companions).is_assumed() {
-            return format!(
-                "first enable sbd on every node (two nodes need a quorum device for that, instead of `two_node`), and restart the cluster software there; only then {set_option}"
-            );
+            let enable = "enable sbd on every node (two nodes need a quorum device for that, instead of `two_node`)";
+            return Help::first(enabling_steps(enable, &set_option));
         }
-        return format!(
-            "first add a quorum device instead of `two_node`, or sbd without a disk resets the surviving node; then {}",
-            enabling_with_quorum_device(cluster, DEFAULT_SYNC_TIMEOUT)
-        );
+        let device = "add a quorum device instead of `two_node`, or sbd without a disk resets the surviving node";
+        return Help::first(device)
+            .then(enabling_with_quorum_device(cluster, DEFAULT_SYNC_TIMEOUT));
     }
-    match sync_timeout {
+    Help::first(match sync_timeout {
         Some(sync) if watchdog.is_none_or(|watchdog| watchdog <= sync) => {
-            format!("first {}", enabling_with_quorum_device(cluster, sync))
+            enabling_with_quorum_device(cluster, sync)
         }
-        _ => format!(
-            "first enable sbd on every node, and restart the cluster software there; only then {set_option}"
-        ),
-    }
+        _ => enabling_steps("enable sbd on every node", &set_option),
+    })
 }
 
-fn enabling_with_quorum_device(cluster: &Cluster<'_>, sync_timeout: Duration) -> String {
+fn enabling_with_quorum_device(cluster: &Cluster<'_>, sync_timeout: Duration) -> Help {
     let times = WatchdogTimes::outlasting(sync_timeout);
-    format!(
-        "enable sbd on every node with `SBD_WATCHDOG_TIMEOUT={}`, and restart the cluster software there; only then set {}",
-        times.watchdog.seconds_rounded_up(),
-        prose_list(times.options_to_enable(cluster), "and")
+    let seconds = times.watchdog.seconds_rounded_up();
+    enabling_steps(
+        &format!("enable sbd on every node with `SBD_WATCHDOG_TIMEOUT={seconds}`"),
+        &format!(
+            "set {}",
+            prose_list(times.options_to_enable(cluster), "and")
+        ),
     )
+}
+
+fn enabling_steps(enable: &str, set_options: &str) -> Help {
+    Help::from(enable)
+        .and("restart the cluster software there")
+        .join("; ", format!("only then {set_options}"))
 }
 
 /// Returns the steps that write new timeouts to the SBD disks. No other command changes them, and a running sbd exits
@@ -106,9 +111,9 @@ impl Finding {
         let name = quote_value(variable);
         self.help = self.help.map(|help| {
             if sbd_needs_same_value(variable) {
-                format!(
-                    "{help}; change {name} only while the whole cluster is stopped, because a running sbd keeps the old value"
-                )
+                help.with_remark(&format!(
+                    "change {name} only while the whole cluster is stopped, because a running sbd keeps the old value"
+                ))
             } else if !sbd_needs_restart(variable) {
                 help
             } else if name == WATCHDOG_VARIABLE && cluster.sets_watchdog_timeout() {
@@ -116,9 +121,9 @@ impl Finding {
                     "check that {} is at least twice {name} (Pacemaker exits if it is shorter than the variable)",
                     watchdog_option(cluster)
                 );
-                format!("{}; finally, {RESTART_EACH_NODE}", with_next_step(&help, &check))
+                help.then(check).join("; finally, ", RESTART_EACH_NODE)
             } else {
-                with_next_step(&help, RESTART_EACH_NODE)
+                help.then(RESTART_EACH_NODE)
             }
         });
         self

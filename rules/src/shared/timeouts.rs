@@ -14,6 +14,7 @@ use cib_model::value::{Duration, Scalar as _, Timeout};
 
 use crate::context::Context;
 use crate::finding::Finding;
+use crate::finding::Help;
 use crate::shared::corosync::corosync_confs;
 use crate::shared::profiles::Recommendations;
 use crate::shared::watchdog::{
@@ -76,7 +77,7 @@ impl<'c> TimeoutAdvice<'c> {
     }
 
     /// Returns the one plan for a watchdog that expires while corosync waits this long for the quorum device.
-    pub(crate) fn watchdog_plan(&self, sync_timeout: Duration) -> String {
+    pub(crate) fn watchdog_plan(&self, sync_timeout: Duration) -> Help {
         let raised = |timer, least| {
             let names = self.chain.values.iter().filter(|it| it.timer == timer);
             names.fold(least, |least, it| self.value(&it.name, least))
@@ -93,10 +94,8 @@ impl<'c> TimeoutAdvice<'c> {
         let setting = match self.shortest_watchdog() {
             // Only the options are too short, which needs no restart.
             Some(shortest) if shortest.value > sync_timeout => {
-                return format!(
-                    "set {}",
-                    prose_list(times.options_to_raise(self.cluster), "and")
-                );
+                let options = prose_list(times.options_to_raise(self.cluster), "and");
+                return format!("set {options}").into();
             }
             Some(shortest) => &shortest.name,
             None => WATCHDOG_VARIABLE,
@@ -110,9 +109,9 @@ impl<'c> TimeoutAdvice<'c> {
             let settings = on_nodes
                 .iter()
                 .map(|it| format!("{} to {}", it.name, it.value));
-            plan = format!("{plan}, and raise {} there", prose_list(settings, "and"));
+            plan = plan.and(format!("raise {} there", prose_list(settings, "and")));
         }
-        format!("{plan}; finally, {RESTART_EACH_NODE}")
+        plan.join("; finally, ", RESTART_EACH_NODE)
     }
 
     /// Returns the shortest watchdog timeout of the nodes without an SBD disk.
@@ -123,13 +122,13 @@ impl<'c> TimeoutAdvice<'c> {
     }
 
     /// Puts the settings that must be raised first before the advice for a timeout.
-    pub(crate) fn help(&self, name: &str, own: String) -> String {
+    pub(crate) fn help(&self, name: &str, own: impl Into<Help>) -> Help {
         let first = self.first_steps(name);
         if first.is_empty() {
-            return own;
+            return own.into();
         }
         let first = truncated_list(first.into_iter(), MAX_LISTED);
-        format!("first raise {first}; then {own}")
+        Help::first(format!("raise {first}")).then(own)
     }
 
     /// Returns whether other settings must be raised before this timeout. A command for it alone would skip them.

@@ -9,6 +9,8 @@ use cib_model::internal::{effective_option_name, has_diskless_sbd};
 use cib_model::text::{prose_list, quote_value};
 use cib_model::value::Duration;
 
+use crate::finding::Help;
+
 /// The default time that corosync waits for the quorum device (corosync-qdevice(8)).
 pub(crate) const DEFAULT_SYNC_TIMEOUT: Duration = Duration::from_seconds(30);
 /// The setting of sbd, as the chain of timeouts names it.
@@ -68,17 +70,17 @@ impl WatchdogTimes {
     }
 
     /// Returns the steps before the restart: the options that are too short, and then the `setting` of sbd.
-    pub(crate) fn raising_steps(self, cluster: &Cluster<'_>, setting: &str) -> String {
+    pub(crate) fn raising_steps(self, cluster: &Cluster<'_>, setting: &str) -> Help {
         let on_nodes = format!(
             "set {setting} to {} or more on every node",
             self.watchdog.seconds_rounded_up()
         );
         match &self.options_to_raise(cluster)[..] {
-            [] => on_nodes,
-            options => format!(
-                "first set {}; then {on_nodes}",
-                prose_list(options.iter().cloned(), "and")
-            ),
+            [] => on_nodes.into(),
+            options => {
+                let options = prose_list(options.iter().cloned(), "and");
+                Help::first(format!("set {options}")).then(on_nodes)
+            }
         }
     }
 

@@ -146,7 +146,7 @@ fn explain(
         explanation: Some(format!("{event}, because {reason}{result}")),
         help: Some(match online {
             Some(status) => end_reason_for_fencing(status, old),
-            None => absent_node_advice(old, node),
+            None => absent_node_advice(old, node).into_string(),
         }),
         ..announced
     }

@@ -41,7 +41,7 @@ pub(super) fn worse_nodes(nodes: &[WorseNode<'_>]) -> Vec<Consequence> {
 /// Advises to remove a node that cannot join, if it is among those without a device. It needs none, but its entry must go first.
 pub(super) fn advice_for_leftover(old: &Cluster<'_>, new: &FencingReport) -> Option<String> {
     let leftover = new.gaps().find(|node| cannot_join(old, &node.name))?;
-    Some(absent_node_advice(old, &leftover.name))
+    Some(absent_node_advice(old, &leftover.name).into_string())
 }
 
 /// Describes the nodes that could not be fenced, and now can.

@@ -148,7 +148,7 @@ fn in_phase(
         };
         let names = truncated_list(services.into_iter().map(quote_value), MAX_NAMES);
         let help = match lost {
-            Some(instance) => Some(absent_node_advice(old, instance.node)),
+            Some(instance) => Some(absent_node_advice(old, instance.node).into_string()),
             None => advice_without_quorum(old),
         };
         let message = phase.qualify(&format!("Pacemaker {verb} {names}")) + &cause;

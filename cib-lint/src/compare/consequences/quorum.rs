@@ -82,7 +82,9 @@ impl QuorumChange {
         let Self::Lost { offline, .. } = self else {
             return Consequence::new(Kind::QuorumUnknown, self.to_string());
         };
-        let help = offline.first().map(|node| absent_node_advice(old, node));
+        let help = offline
+            .first()
+            .map(|node| absent_node_advice(old, node).into_string());
         Consequence::new(Kind::QuorumLost, self.to_string()).with_help(help.or(advice_for_votes))
     }
 }

@@ -7,6 +7,7 @@ use super::file::Files;
 use crate::linter::review::Review;
 use crate::render::common::fix_line::{fix_line, fix_line_without_flags};
 use crate::render::common::problems::Problem;
+use crate::report::ReportedFinding;
 use crate::text::html::inline_markup;
 use crate::text::sanitize::plain;
 
@@ -28,7 +29,7 @@ pub(super) fn card(review: &Review, problem: &Problem<'_>, rank: usize, files: &
             h3 { b { (severity) } " " span { (inline_markup(&heading)) } }
             @for (label, note) in notes { p data-note=(label) { b { (label) ":" } " " span { (inline_markup(&note)) } } }
             (files.excerpt(file_index, finding))
-            @if let Some(text) = problem.first.finding.advice() { p { (advice(rule, text)) } }
+            (advice(finding, None))
             @if let Some(suggestion) = &finding.suggestion {
                 @if let Some(command) = &suggestion.command { pre { (command) } }
                 @if let Some(effect) = suggestion.effect_summary() { p { b { "effect:" } " " (inline_markup(effect)) } }
@@ -63,8 +64,22 @@ pub(super) fn card(review: &Review, problem: &Problem<'_>, rank: usize, files: &
     }
 }
 
-/// Renders advice. That of a profile ends with the address of the vendor's page, which becomes a link.
-pub(super) fn advice(rule: &Rule, text: &str) -> Html {
+/// Renders the advice of a finding as a paragraph or a list, with this class.
+pub(super) fn advice(finding: &ReportedFinding, class: Option<&str>) -> Html {
+    let text = |text| with_vendor_link(finding.rule, text);
+    let paragraph = |words: Option<_>| html! { @if let Some(words) = words { p class=[class] { (text(words)) } } };
+    let Some(list) = finding.advice_list() else {
+        return paragraph(finding.advice());
+    };
+    html! {
+        (paragraph(list.introduction))
+        ol class=[class] { @for step in list.steps { li { (text(step)) } } }
+        (paragraph(list.remark))
+    }
+}
+
+/// Renders a part of advice. That of a profile ends with the address of the vendor's page, which becomes a link.
+fn with_vendor_link(rule: &Rule, text: &str) -> Html {
     match text.rsplit_once(' ') {
         Some((words, page)) if rule.requires_profile() && page.starts_with("https://") => html! {
             (inline_markup(words)) " " a href=(page) rel="noreferrer" { "the vendor's source" }

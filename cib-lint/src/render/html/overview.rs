@@ -240,9 +240,7 @@ pub(super) fn priorities(
                             @for (label, cause) in notes.iter().filter(|(label, _)| *label == CAUSE) {
                                 p { (label) ": " (inline_markup(cause)) }
                             }
-                            @if let Some(text) = problem.first.finding.advice() {
-                                p.place { (advice(problem.first.finding.rule, text)) }
-                            }
+                            (advice(problem.first.finding, Some("place")))
                         }
                     }
                 }

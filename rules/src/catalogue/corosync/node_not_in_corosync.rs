@@ -98,10 +98,12 @@ fn check(cx: &mut Context<'_>) {
             ("", "nodelist")
         };
         let help = if is_member {
-            format!("add {name} to `nodelist`{two_node}")
+            format!("add {name} to `nodelist`{two_node}").into()
         } else {
             let removal = leftover_node_advice(cx.cluster, &node.name);
-            format!("{removal}; if it should be a member, add it to `nodelist` instead{two_node}")
+            removal.with_remark(&format!(
+                "if it should be a member, add it to `nodelist` instead{two_node}"
+            ))
         };
         let mut finding =
             Finding::new(Subject::new("node", node.name.as_ref()), node.span, message)

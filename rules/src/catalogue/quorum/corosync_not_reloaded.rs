@@ -177,15 +177,15 @@ fn help(
     conf: &ConfFile<'_>,
     running: &RunningVotes,
     differences: &[Unloaded<'_>],
-) -> String {
+) -> Help {
     // Another rule says how to correct these votes, and how to load them.
     let essential = conf.essential_members().unwrap_or_default();
     if conf.members().len() > 1 && !essential.is_empty() {
-        return "correct the votes in corosync.conf before loading it, or a single node failure can leave the cluster without quorum".to_owned();
+        return "correct the votes in corosync.conf before loading it, or a single node failure can leave the cluster without quorum".into();
     }
 
     if conf.is_two_node() && conf.members().len() > 2 {
-        return "correct the votes in corosync.conf before loading it, or `two_node` lets a single node keep quorum".to_owned();
+        return "correct the votes in corosync.conf before loading it, or `two_node` lets a single node keep quorum".into();
     }
 
     let mut removed = Vec::new();

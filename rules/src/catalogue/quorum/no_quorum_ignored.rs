@@ -100,7 +100,8 @@ fn check(cx: &mut Context<'_>) {
             };
             // The policy changes last, once corosync has loaded the new votes.
             let steps = with_activation(first, cx.cluster, &[two_node_setting(cx.cluster)]);
-            finding.help(format!("{condition}first {steps}; then {advice}{scope}{hint}"))
+            let steps = Help::first(steps).then(format!("{advice}{scope}{hint}"));
+            finding.help(steps.prefixed(condition))
                 .needs_fencing_if(!relies_on_watchdog(cx.cluster))
         }
     });

@@ -76,8 +76,12 @@ fn check(cx: &mut Context<'_>) {
             ),
         };
         let edit = format!("set `two_node: 1` in corosync.conf{condition}");
-        let steps = with_activation(&edit, cluster, &["quorum.two_node"]);
-        finding.help(format!("{enable}; then {steps}; then {advice}{scope}"))
+        let steps = with_activation(edit, cluster, &["quorum.two_node"]);
+        finding.help(
+            Help::from(enable)
+                .then(steps)
+                .then(format!("{advice}{scope}")),
+        )
     };
 
     // Two nodes need `two_node` first: without it, everything stops when a node fails.

@@ -112,7 +112,7 @@ fn report(cx: &mut Context<'_>, name: &str, place: Span, reason: UncleanReason) 
         UncleanReason::Unseen | UncleanReason::Gone => absent_node_advice(cx.cluster, name),
         _ => {
             "find out why it was not fenced: until then, its resources do not start on other nodes"
-                .to_owned()
+                .into()
         }
     };
     let finding = Finding::new(Subject::new("node_state", name), place, message);

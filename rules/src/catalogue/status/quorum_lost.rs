@@ -58,15 +58,14 @@ fn check(cx: &mut Context<'_>) {
         return;
     }
     let start = match &missing_members(cluster)[..] {
-        [] => "other nodes may still be running the services: first check their consoles and the network; \
-               if the cluster is stopped there, start it"
-            .to_owned(),
+        [] => Help::from("other nodes may still be running the services: first check their consoles and the network")
+            .join("; ", "if the cluster is stopped there, start it"),
         missing => start_advice(cluster, missing),
     };
     let (cause, help) = match wait_for_all_advice(cluster) {
         Some(otherwise) => (
             " until all nodes have joined (`wait_for_all`)",
-            format!("{start}; {otherwise}"),
+            start.join("; ", otherwise),
         ),
         None => ("", start),
     };

@@ -22,17 +22,20 @@ const RULES: [&str; 6] = [
 /// Extends the help of the open findings in a file.
 pub(super) fn offer_allows(file: &mut FileReport, now: Option<DateTime>) {
     for finding in file.findings_mut() {
-        let Some(help) = finding.help.as_ref().filter(|_| may_be_planned(finding)) else {
+        let Some(help) = finding
+            .help_with_steps()
+            .filter(|_| may_be_planned(finding))
+        else {
             continue;
         };
         // The help of the rule stays last, because a preview appends its command.
         let entry = describe_entry(finding.rule, &finding.subject.id, now);
-        let help = format!("to accept this, add {entry}; {help}");
+        let help = help.introduced_by(&format!("to accept this, add {entry};"));
 
         if let Some(proposal) = &mut finding.proposal {
             proposal.advice = Some(help.clone());
         }
-        finding.help = Some(help);
+        finding.set_help(Some(help));
     }
 }
 

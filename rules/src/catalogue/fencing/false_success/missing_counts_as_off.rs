@@ -124,7 +124,7 @@ fn report_targets_without_level<'c>(
             .involves([target.name])
             .severity(Severity::Warning)
             .classified_as(CoreCheck::Fencing, FencingEffect::FalseSuccess);
-        finding.help = joint_devices_advice(cluster, device, target.name);
+        finding.help = joint_devices_advice(cluster, device, target.name).map(Help::from);
         cx.report(finding);
     }
 }

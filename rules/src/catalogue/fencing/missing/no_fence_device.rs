@@ -98,13 +98,13 @@ fn check(cx: &mut Context<'_>) {
     cx.report(finding);
 }
 
-fn help(cx: &Context<'_>) -> String {
+fn help(cx: &Context<'_>) -> Help {
     let cluster = cx.cluster;
     if cluster.has_watchdog() && repeated_watchdog_timeout(cluster).is_some() {
         format!(
             "set {} only once: if it is repeated, the fencer ignores it and does not use the watchdog",
             watchdog_option(cluster)
-        )
+        ).into()
     } else if cluster.has_watchdog() {
         sbd_help(cx)
     } else if is_single_node(cx) {
@@ -112,13 +112,14 @@ fn help(cx: &Context<'_>) -> String {
             "add a fence device, or set `{}` to `false` until a second node joins",
             effective_option_name(cluster, "fencing-enabled")
         )
+        .into()
     } else {
-        "add a fence device (a `stonith` primitive) for every node".to_owned()
+        "add a fence device (a `stonith` primitive) for every node".into()
     }
 }
 
 /// Returns the help for a cluster in which sbd runs, but does not fence.
-fn sbd_help(cx: &Context<'_>) -> String {
+fn sbd_help(cx: &Context<'_>) -> Help {
     let configs = &cx.hosts.sbd;
     let with_disk = configs
         .iter()
@@ -127,11 +128,9 @@ fn sbd_help(cx: &Context<'_>) -> String {
     match with_disk {
         0 if !configs.is_empty() => enabling_advice(cx),
         1.. if with_disk == configs.len() => {
-            "add a `fence_sbd` device for the disks in `SBD_DEVICE`".to_owned()
+            "add a `fence_sbd` device for the disks in `SBD_DEVICE`".into()
         }
-        _ => format!(
-            "if SBD has a disk, add an SBD fence device; otherwise, {}",
-            enabling_advice(cx)
-        ),
+        _ => enabling_advice(cx)
+            .introduced_by("if SBD has a disk, add an SBD fence device; otherwise,"),
     }
 }

@@ -248,7 +248,7 @@ fn finding<'c>(
     let help = if cannot_join(cx.cluster, &node.name) {
         leftover_node_advice(cx.cluster, &node.name)
     } else {
-        help
+        help.into()
     };
 
     let message = format!("{problem}: if it fails, its resources will not fail over");

@@ -172,12 +172,12 @@ fn without_fence_device(cx: &Context<'_>, config: &Config<'_>) -> Option<Finding
         (Some(disk), true) => (
             disk.span,
             format!("sbd has a disk, but the cluster relies on {name}: a node that can read the disk may keep running"),
-            format!("add a `fence_sbd` device, and remove {name}"),
+            format!("add a `fence_sbd` device, and remove {name}").into(),
         ),
         (Some(disk), false) => (
             disk.span,
             "sbd has a disk, but no fence device writes to it: the cluster does not fence through SBD".to_owned(),
-            "add a `fence_sbd` device for the disks in `SBD_DEVICE`".to_owned(),
+            "add a `fence_sbd` device for the disks in `SBD_DEVICE`".into(),
         ),
         (None, false) if !has_others => (
             config.start,

@@ -67,18 +67,18 @@ fn check(cx: &mut Context<'_>) {
         let (cause, help) = match (device.agent() == "fence_watchdog", id == ID) {
             (true, false) => (
                 format!("a `fence_watchdog` device must be named `{ID}`"),
-                "rename the device to `watchdog` (a cluster can have only one)".to_owned(),
+                "rename the device to `watchdog` (a cluster can have only one)".into(),
             ),
             (false, true) => (
                 format!(
                     "it uses {}, but its name is reserved for `fence_watchdog`",
                     quote_value(device.agent())
                 ),
-                "rename the device to something other than `watchdog`".to_owned(),
+                "rename the device to something other than `watchdog`".into(),
             ),
             (true, true) if cluster.knows_options() && !cluster.sets_watchdog_timeout() => (
                 format!("{} is not set", watchdog_option(cluster)),
-                format!("{}; or remove the device", enabling_advice(cx)),
+                enabling_advice(cx).with_remark("or remove the device"),
             ),
             _ => continue,
         };

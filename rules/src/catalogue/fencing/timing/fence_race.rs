@@ -164,7 +164,7 @@ fn advise_delays<'c>(
     if let (Some(help), Some(of_shared)) = (&mut finding.help, of_shared)
         && *help != of_shared
     {
-        *help = format!("{of_shared}, and {help}");
+        *help = of_shared.and(help.clone());
     }
     finding
 }
