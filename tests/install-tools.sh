@@ -9,7 +9,7 @@ packages=(pacemaker pacemaker-cli-utils corosync corosync-qdevice corosync-qnetd
     libvirt-daemon libvirt-daemon-driver-lxc libvirt-clients crmsh pcs fence-agents fence-virt fence-virtd
     booth-pacemaker resource-agents-paf sbd drbd-utils
     openssh-client openssh-server netcat-openbsd libxml2-utils iproute2 procps util-linux graphviz jq chromium gcc libc6-dev valgrind
-    git openssl ipmitool openipmi shellcheck sudo libvirt-l10n python3-libvirt ansible-core iputils-ping)
+    git openssl ipmitool openipmi shellcheck sudo libvirt-l10n python3-libvirt ansible-core iputils-ping systemd)
 policy=/usr/sbin/policy-rc.d
 scratch=$(mktemp -d)
 made_policy=
@@ -28,7 +28,7 @@ missing() {
     local program
     for program in pacemakerd crm_verify corosync stonith libvirtd virsh crm pcs fence_virsh fence_xvm fence_virtd xmllint \
         ip pgrep unshare ssh sshd nc dot chromium cc sbd drbdadm boothd valgrind jq git openssl ipmitool ipmi_sim shellcheck sudo \
-        ansible-playbook ping pacemaker-remoted corosync-qdevice corosync-qnetd; do
+        ansible-playbook ping pacemaker-remoted corosync-qdevice corosync-qnetd systemd-socket-activate; do
         command -v "$program" >/dev/null || printf '%s ' "$program"
     done
     [[ -e /usr/lib/libvirt/libvirt_lxc ]] || printf 'libvirt-daemon-driver-lxc '

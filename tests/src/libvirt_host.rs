@@ -53,8 +53,28 @@ pub fn require(what: &str) -> bool {
 /// Starts the daemon with this configuration and these options, and connects once. The exit code is 0 if the client is
 /// admitted, 1 if not, and 9 if the daemon exits by itself.
 pub fn connect(conf: &str, options: &[&str], uri: &str) -> Result<RunOutput, RunError> {
+    connect_in(unshare(), conf, options, uri)
+}
+
+/// Like [`connect`], for a daemon that gets its sockets passed as under systemd. `tls_socket` is the `ListenStream` of
+/// `libvirtd-tls.socket`, if that is enabled.
+pub fn connect_with_sockets(
+    conf: &str,
+    tls_socket: Option<&str>,
+    uri: &str,
+) -> Result<RunOutput, RunError> {
+    let shell = unshare().env("TLS_SOCKET", tls_socket.unwrap_or("none"));
+    connect_in(shell, conf, &[], uri)
+}
+
+fn connect_in(
+    shell: Invocation,
+    conf: &str,
+    options: &[&str],
+    uri: &str,
+) -> Result<RunOutput, RunError> {
     let file = temp_file_with_content(conf.as_bytes())?;
-    unshare()
+    shell
         .args(["-c", SCRIPT, "libvirt_host.sh"])
         .arg(file.path())
         .args(["connect", uri])

@@ -7,6 +7,8 @@
 #       Defines a container for each domains/*.xml, and runs until stdin is closed. Prints "started PID", as seen outside its
 #       namespaces.
 #
+# With TLS_SOCKET=ADDRESS:PORT, the daemon gets its sockets passed as under systemd. The value `none` passes only the Unix socket.
+#
 # The host has the addresses 192.0.2.1 and 192.0.2.2.
 set -eu
 # Read the outer PID before /proc is remounted.
@@ -41,7 +43,13 @@ for folder in /run /var/lib/libvirt /var/cache/libvirt /var/log/libvirt /etc/lib
     mount -t tmpfs libvirt-host "$folder"
 done
 mkdir /run/libvirt
-libvirtd "$@" -f "$conf" -p /run/libvirtd.pid </dev/null >"$scratch/log" 2>&1 &
+set -- libvirtd "$@" -f "$conf" -p /run/libvirtd.pid
+case ${TLS_SOCKET:-} in
+'') ;;
+none) set -- systemd-socket-activate --listen /run/libvirt/libvirt-sock --fdname libvirtd.socket "$@" ;;
+*) set -- systemd-socket-activate --listen /run/libvirt/libvirt-sock --listen "$TLS_SOCKET" --fdname libvirtd.socket:libvirtd-tls.socket "$@" ;;
+esac
+"$@" </dev/null >"$scratch/log" 2>&1 &
 daemon=$!
 up() { virsh --quiet --connect 'test+unix:///default?socket=/run/libvirt/libvirt-sock' uri >/dev/null 2>&1; }
 tries=0

@@ -92,6 +92,8 @@ pub enum Tool {
     IpmiSim,
     /// Creates certificates.
     Openssl,
+    /// Passes sockets to a daemon, as systemd does.
+    SocketActivate,
     /// A simulator of a Redfish service. Debian 12 has no package for it.
     SushyEmulator,
     /// libvirt's Python module, with which the Redfish simulator switches a container.
@@ -144,6 +146,7 @@ impl Tool {
             Self::Ipmitool => "ipmitool",
             Self::IpmiSim => "ipmi_sim",
             Self::Openssl => "openssl",
+            Self::SocketActivate => "systemd-socket-activate",
             Self::SushyEmulator => "sushy-emulator",
             Self::LibvirtPython => "/usr/lib/python3/dist-packages/libvirt.py",
             Self::LibvirtTranslations => "/usr/share/locale/de/LC_MESSAGES/libvirt.mo",
@@ -191,6 +194,7 @@ impl Tool {
             Self::Ipmitool => "ipmitool",
             Self::IpmiSim => "openipmi",
             Self::Openssl => "openssl",
+            Self::SocketActivate => "systemd",
             Self::SushyEmulator => "sushy-tools (from PyPI)",
             Self::LibvirtPython => "python3-libvirt",
             Self::LibvirtTranslations => "libvirt-l10n",

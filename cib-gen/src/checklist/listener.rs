@@ -143,7 +143,7 @@ fn socket_item(host: &Host<'_>, transport: &str) -> Item {
 fn tls_items(host: &Host<'_>) -> Vec<Item> {
     let name = host.name();
     let certificates = format!(
-        "The host has its certificates: `{CA}`, `{}` for the name `{name}`, and the key `{}`, which only root can read.",
+        "The host has its certificates: `{CA}`, `{}` for the name `{name}`, and the key `{}`, which only root can read. Without them, the daemon exits once its TLS socket is enabled.",
         SERVER[0], SERVER[1]
     );
     let mut command = verify_command(CA, SERVER[0]);
@@ -154,16 +154,16 @@ fn tls_items(host: &Host<'_>) -> Vec<Item> {
     }
     let who = "Everyone with a certificate of this authority has root access here. Use the authority only for this purpose, or list the nodes in `tls_allowed_dn_list` in virtproxyd.conf or libvirtd.conf.";
     vec![
-        socket_item(host, "tls"),
         Item::new(certificates).verified_by(command, "`OK`"),
         Item::new(who),
+        socket_item(host, "tls"),
     ]
 }
 
 fn tcp_items(host: &Host<'_>) -> Vec<Item> {
     let text = "This network is isolated, because the connection is not encrypted. `+ssh` and `+tls` are safer.";
     let login = "`auth_tcp` in virtproxyd.conf or libvirtd.conf controls who may connect. The default `sasl` requires a SASL login. With `none`, everyone who can reach the port has root access here.";
-    vec![Item::new(text), socket_item(host, "tcp"), Item::new(login)]
+    vec![Item::new(text), Item::new(login), socket_item(host, "tcp")]
 }
 
 fn firewall_item(host: &Host<'_>, input: &ChecklistInput<'_>) -> Option<Item> {

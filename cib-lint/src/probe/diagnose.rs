@@ -309,8 +309,14 @@ pub(super) fn explain_connection(check: &Check, reply: &Reply, subject: &str) ->
     } else if reply.contains("ssh: ") || transport.contains("ssh") {
         "start `sshd` there, or correct the port".to_owned()
     } else {
+        let condition = if transport == "tls" {
+            "has its certificates"
+        } else {
+            "requires a login"
+        };
         format!(
-            "start `virtproxyd-{transport}.socket` or `libvirtd-{transport}.socket` there, or correct the port"
+            "find libvirt's port with `ss -ltnp` there, and correct the URI; if it has none, make sure that the daemon {condition}, \
+             stop it, start `virtproxyd-{transport}.socket` or `libvirtd-{transport}.socket`, and start the daemon again"
         )
     };
     let message = format!("{NOTHING_LISTENS} ({subject})");

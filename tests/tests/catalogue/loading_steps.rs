@@ -280,3 +280,113 @@ fn longer_msgwait_raises_the_limit_while_fencing_is_disabled() {
         );
     }
 }
+
+#[test]
+fn no_help_turns_off_a_login() {
+    for (rule, file, conf, advice) in [
+        (
+            "libvirtd-listen-ignored",
+            "virtqemud.conf",
+            "auth_tcp = \"none\"\n",
+            "remove `auth_tcp`",
+        ),
+        (
+            "libvirtd-listen-ignored",
+            "virtqemud.conf",
+            "tls_no_verify_certificate = 1\n",
+            "remove `tls_no_verify",
+        ),
+        (
+            "libvirtd-listen-ignored",
+            "virtqemud.conf",
+            "tls_port = \"16600\"\n",
+            "remove `tls_port`: the socket units",
+        ),
+        (
+            "libvirtd-listen-ignored",
+            "virtqemud.conf",
+            "tls_allowed_dn_list = [\"CN=a\"]\n",
+            "move `tls_allowed_dn_list`",
+        ),
+        (
+            "libvirtd-setting-unknown",
+            "libvirtd.conf",
+            "listen_tls = 0\ntls_no_verify_certficate = 1\n",
+            "remove the line",
+        ),
+        (
+            "libvirtd-setting-unknown",
+            "libvirtd.conf",
+            "listen_tls = 0\ntls_no_verify_certficate = 0\n",
+            "did you mean",
+        ),
+        (
+            "libvirtd-setting-unknown",
+            "libvirtd.conf",
+            "listen_tls = 0\nlisten_tpc = 1\n",
+            "remove the line",
+        ),
+        (
+            "libvirtd-setting-repeated",
+            "libvirtd.conf",
+            "auth_tcp = \"sasl\"\nauth_tcp = \"none\"\n",
+            "remove this line",
+        ),
+        (
+            "libvirtd-conf-malformed",
+            "libvirtd.conf",
+            "auth_tcp = none\n",
+            "set `auth_tcp = \"sasl\"`",
+        ),
+        (
+            "libvirtd-conf-malformed",
+            "libvirtd.conf",
+            "auth_tls = sasl\n",
+            "put the value in quotes",
+        ),
+        (
+            "libvirtd-setting-invalid",
+            "libvirtd.conf",
+            "tls_no_verify_certificate = \"1\"\n",
+            "set `tls_no_verify_certificate = 0`",
+        ),
+    ] {
+        let help = help(rule, &libvirt_device("ssh"), &[(file, conf)]);
+        assert!(help.starts_with(advice), "{conf}: {help}");
+    }
+}
+
+#[test]
+fn port_without_login_keeps_its_address() {
+    let conf = "listen_tcp = 1\nauth_tcp = \"none\"\nlisten_tls = 1\nlisten_addr = \"127.0.0.1\"\n";
+    let files = [("libvirtd.conf", conf)];
+    let over_tcp = help("libvirtd-listens-elsewhere", &libvirt_device("tcp"), &files);
+    assert!(!over_tcp.contains("listen_addr"), "{over_tcp}");
+
+    let over_tls = help("libvirtd-listens-elsewhere", &libvirt_device("tls"), &files);
+    let (_, later) = over_tls.split_once("remove `auth_tcp`").unwrap();
+    assert!(later.contains("set `listen_addr`"), "{over_tls}");
+}
+
+#[test]
+fn tls_socket_needs_a_device_and_certificates() {
+    let files = [("libvirtd.conf", "listen_tls = 1\n")];
+    let unused = help("libvirtd-listen-ignored", &libvirt_device("ssh"), &files);
+    assert!(!unused.contains("socket"), "{unused}");
+
+    let used = help("libvirtd-listen-ignored", &libvirt_device("tls"), &files);
+    let (_, later) = used.split_once("certificates").unwrap();
+    assert!(
+        later.contains("enable and start `libvirtd-tls.socket`"),
+        "{used}"
+    );
+}
+
+#[test]
+fn tls_is_offered_unless_it_is_off() {
+    for (conf, is_offered) in [("listen_tls = 0\n", false), ("listen_tcp = 1\n", true)] {
+        let files = [("libvirtd.conf", conf)];
+        let help = help("hypervisor-uri-unencrypted", &libvirt_device("tcp"), &files);
+        assert_eq!(help.contains("+tls://` once"), is_offered, "{help}");
+    }
+}

@@ -3,5 +3,6 @@
 
 mod corosync;
 mod harness;
+mod libvirt_sockets;
 mod libvirtd;
 mod uris;

@@ -49,6 +49,8 @@ pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Connections, FencingEf
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
+    let mut daemons = cx.companions.network_daemons();
+    let is_tls_off = daemons.any(|daemon| daemon.flag("listen_tls") == Some(false));
     for found in cluster.hypervisor_uris() {
         let Ok(uri) = &found.uri else {
             continue;
@@ -65,16 +67,20 @@ fn check(cx: &mut Context<'_>) {
         let message = format!(
             "{id} uses unencrypted TCP in `hypervisor_uri` ({text}): anyone on the network can read the traffic and may gain access"
         );
+        let driver = uri.driver.text;
+        let mut help = format!("use `{driver}+ssh://` in `hypervisor_uri`");
+        if !is_tls_off {
+            help = format!(
+                "{help}, or `{driver}+tls://` once the hypervisor and each node have certificates"
+            );
+        }
         cx.report(
             Finding::for_device(
                 found.device,
                 found.setting.value.part(&written.range),
                 message,
             )
-            .help(format!(
-                "use `{}+ssh://` or `{}+tls://` in `hypervisor_uri`",
-                uri.driver.text, uri.driver.text
-            )),
+            .help(help),
         );
     }
 }

@@ -4,6 +4,7 @@ use cib_model::facts::{self, DaemonSettingKind};
 use cib_model::libvirt::DaemonProblemKind;
 
 use crate::prelude::*;
+use crate::shared::libvirtd::safe_value_advice;
 
 pub(crate) const RULE: Rule = Rule {
     id: "libvirtd-conf-malformed",
@@ -63,7 +64,10 @@ fn check(cx: &mut Context<'_>) {
             let subject = Subject::new("setting", name);
             let finding = Finding::new(subject, problem.span, message)
                 .in_file(conf.file)
-                .help(help(problem.kind, name))
+                .help(
+                    safe_value_advice(cx.cluster, conf, name)
+                        .unwrap_or_else(|| help(problem.kind, name)),
+                )
                 .edits_daemon_conf(conf);
             cx.report(finding);
         }

@@ -1,10 +1,13 @@
 //! `libvirtd-listen-ignored`: a libvirt daemon may ignore its network settings
 
+use cib_model::cluster::UrisTo;
 use cib_model::libvirt::{LibvirtdConf, WrittenSetting};
 use cib_model::{Cluster, facts};
 
 use crate::prelude::*;
-use crate::shared::libvirtd::{closing_advice, has_tcp_login, is_tcp_used, opening_steps};
+use crate::shared::libvirtd::{
+    closing_advice, harm_of, has_tcp_login, is_port_or_address, is_used, opening_steps,
+};
 
 pub(crate) const RULE: Rule = Rule {
     id: "libvirtd-listen-ignored",
@@ -18,9 +21,9 @@ pub(crate) const RULE: Rule = Rule {
           their own addresses and ports, and `--listen` does not work together with them. The \
           daemons of the drivers (`virtqemud`, `virtlxcd`, ...) never listen on the network: \
           `virtproxyd` does this for them.",
-    remedy: "Enable the socket: `systemctl enable --now virtproxyd-tls.socket`, or \
-          `libvirtd-tls.socket` if the host still runs libvirtd. Change the address and port in \
-          the socket. Open the TCP socket only if a fence device uses it, and only with a login.",
+    remedy: "Open only a port that a fence device uses: TCP only with a login, and TLS only once the hypervisor \
+          has its certificates, or the daemon exits. Then enable `virtproxyd-tls.socket`, or `libvirtd-tls.socket` if \
+          the host still runs libvirtd. Change the address and port in the socket.",
     references: &[references::LIBVIRT_DAEMONS],
     bad: &[
         Example::with_files(
@@ -53,7 +56,7 @@ pub(crate) const TRAITS: Traits = Traits {
 fn check(cx: &mut Context<'_>) {
     for daemon in &cx.companions.daemons {
         let finding = match daemon.daemon {
-            Some(driver) if !driver.network => check_driver_daemon(daemon, driver.name),
+            Some(driver) if !driver.network => check_driver_daemon(cx.cluster, daemon, driver.name),
             _ => check_listen_flags(cx.cluster, daemon),
         };
         if let Some(finding) = finding {
@@ -62,7 +65,11 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-fn check_driver_daemon(conf: &LibvirtdConf<'_>, daemon: &str) -> Option<Finding> {
+fn check_driver_daemon(
+    cluster: &Cluster<'_>,
+    conf: &LibvirtdConf<'_>,
+    daemon: &str,
+) -> Option<Finding> {
     let network = |setting: &&WrittenSetting<'_>| {
         facts::daemon_setting(setting.name).is_some_and(|known| known.network)
     };
@@ -73,10 +80,17 @@ fn check_driver_daemon(conf: &LibvirtdConf<'_>, daemon: &str) -> Option<Finding>
     );
     let subject = Subject::new("setting", setting.name);
     let finding = Finding::new(subject, setting.name_span, message).severity(Severity::Warning);
-    Some(finding.help(format!(
-        "move {} to `virtproxyd.conf`; then restart `virtproxyd`",
-        quote_value(setting.name)
-    )))
+    let name = quote_value(setting.name);
+    let help = if let Some(harm) = harm_of(cluster, conf, setting.name, &setting.value) {
+        format!("remove {name}: in `virtproxyd.conf`, it would {harm}")
+    } else if setting.name.starts_with("listen_") || is_port_or_address(setting.name) {
+        format!(
+            "remove {name}: the socket units of `virtproxyd` decide where libvirt listens or, without systemd, `virtproxyd.conf`"
+        )
+    } else {
+        format!("move {name} to `virtproxyd.conf`; then restart `virtproxyd`")
+    };
+    Some(finding.help(help))
 }
 
 fn check_listen_flags(cluster: &Cluster<'_>, conf: &LibvirtdConf<'_>) -> Option<Finding> {
@@ -91,14 +105,21 @@ fn check_listen_flags(cluster: &Cluster<'_>, conf: &LibvirtdConf<'_>) -> Option<
     );
     let subject = Subject::new("setting", setting.name);
     let finding = Finding::new(subject, setting.span, message);
-    let steps = opening_steps(conf, transport);
-    let help = match is_tcp_used(cluster, conf) {
-        _ if transport == "tls" => format!("if systemd starts the daemon, {steps}"),
-        Some(true) if has_tcp_login(conf) => format!("if systemd starts the daemon, {steps}"),
-        None if has_tcp_login(conf) => {
-            format!("only if a fence device uses `+tcp` and systemd starts the daemon, {steps}")
+    let uris = cluster.uris_to(conf);
+    let uri = uris
+        .iter()
+        .flat_map(UrisTo::all)
+        .find(|uri| uri.goes_over(transport));
+    let steps = opening_steps(conf, transport, uri);
+    let help = match (transport, is_used(cluster, conf, transport)) {
+        ("tls", Some(false)) => {
+            "no fence device uses TLS: unless other programs do, set `listen_tls = 0`".into()
         }
-        _ => closing_advice(cluster, conf),
+        ("tcp", used) if used == Some(false) || !has_tcp_login(conf) => {
+            closing_advice(cluster, conf)
+        }
+        (_, None) => steps.introduced_by(&format!("only if a fence device uses `+{transport}`,")),
+        _ => steps,
     };
     Some(finding.help(help))
 }

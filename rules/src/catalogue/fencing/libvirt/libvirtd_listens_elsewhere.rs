@@ -7,6 +7,7 @@ use cib_model::input::FileId;
 use cib_model::libvirt::{LibvirtdConf, WrittenSetting, is_loopback};
 
 use crate::prelude::*;
+use crate::shared::libvirtd::moving_steps;
 
 pub(crate) const RULE: Rule = Rule {
     id: "libvirtd-listens-elsewhere",
@@ -17,9 +18,10 @@ pub(crate) const RULE: Rule = Rule {
     summary: "libvirt does not listen on the address a fence device uses",
     why: "With `listen_addr`, the daemon listens only on that address. It refuses a device that \
           connects to another address of the host, and other machines never reach the loopback \
-          address. The device does not start and cannot fence.",
-    remedy: "Set `listen_addr` to the address in the `hypervisor_uri`, or write the address on \
-          which the daemon listens into the URI.",
+          address. The device does not start and cannot fence. If systemd starts the daemon, its socket unit has the \
+          address, and the file does not matter.",
+    remedy: "Find the real address with `ss -ltnp` on the hypervisor, and write it into the URI. Or make the daemon \
+          listen on the address in the URI, but never without a login.",
     references: &[references::LIBVIRT_REMOTE],
     bad: &[Example::with_files(
         "The loopback address",
@@ -95,7 +97,7 @@ fn check(cx: &mut Context<'_>) {
 
         let host = first.remote_host().unwrap_or_default();
         let message = format!(
-            "libvirt listens only on {}, but fence device {} connects to {}",
+            "libvirt is configured for {} only, but fence device {} connects to {}: it will be refused unless systemd listens there instead",
             quote_value(address),
             quote_value(first.device.id()),
             quote_value(host)
@@ -113,11 +115,7 @@ fn check(cx: &mut Context<'_>) {
             .iter()
             .fold(finding, related)
             .affects_all("primitive", mismatched.iter().map(|uri| uri.device.id()));
-        cx.report(
-            finding
-                .help("set `listen_addr` to the address used in `hypervisor_uri`")
-                .edits_daemon_conf(daemon),
-        );
+        cx.report(finding.help(moving_steps(daemon, first)));
     }
 }
 

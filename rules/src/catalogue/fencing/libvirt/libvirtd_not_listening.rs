@@ -19,7 +19,8 @@ pub(crate) const RULE: Rule = Rule {
           instead, as usual since libvirt 5.6, only its sockets matter. Otherwise, the connection \
           is refused: the device does not start and cannot fence.",
     remedy: "Enable the socket (`libvirtd-tcp.socket`, `virtproxyd-tls.socket`, ...), or use \
-          `+ssh`, which needs no port of libvirt. Never open the TCP socket without a login.",
+          `+ssh`, which needs no port of libvirt. Never open the TCP socket without a login, or the TLS socket \
+          before the hypervisor has its certificates.",
     references: &[references::LIBVIRT_DAEMONS, references::LIBVIRT_REMOTE],
     bad: &[Example::with_files(
         "TCP is disabled",
@@ -91,12 +92,10 @@ fn finding(
     let protocol = transport.to_uppercase();
     let help = if transport == "tcp" && !has_tcp_login(daemon) {
         "use `+ssh` in `hypervisor_uri`, and keep the TCP port closed: it has no working login"
-            .to_owned()
+            .into()
     } else {
-        format!(
-            "use `+ssh` in `hypervisor_uri`; or {}",
-            opening_steps(daemon, transport)
-        )
+        opening_steps(daemon, transport, Some(first))
+            .introduced_by("use `+ssh` in `hypervisor_uri`; or")
     };
     let device = quote_value(first.device.id());
     let Some(setting) = daemon.get(flag) else {

@@ -5,6 +5,7 @@ use cib_model::input::{FileId, InFile};
 use cib_model::libvirt::LibvirtdConf;
 
 use crate::prelude::*;
+use crate::shared::libvirtd::lookup_step;
 
 pub(crate) const RULE: Rule = Rule {
     id: "libvirtd-port-mismatch",
@@ -14,9 +15,10 @@ pub(crate) const RULE: Rule = Rule {
     since: "0.1.0",
     summary: "libvirt does not listen on the port a fence device uses",
     why: "A URI without a port means port 16509 for TCP and 16514 for TLS. If the daemon listens \
-          on another port, the connection is refused: the device does not start and cannot fence.",
-    remedy: "Write the port of the daemon into the URI (`qemu+tls://host:PORT/system`), or use \
-          the default port in both places.",
+          on another port, the connection is refused: the device does not start and cannot fence. If systemd \
+          starts the daemon, its socket unit has the port, and the file does not matter.",
+    remedy: "Find the real port with `ss -ltnp` on the hypervisor. Write it into the URI \
+          (`qemu+tls://host:PORT/system`) and into the daemon's file.",
     references: &[references::LIBVIRT_REMOTE, references::LIBVIRT_URI],
     bad: &[Example::with_files(
         "Another port in the daemon's file",
@@ -91,10 +93,12 @@ fn finding(
     let (first, others) = uris.split_first()?;
     let id = quote_value(first.device.id());
     let message = format!(
-        "libvirt listens on port {port}, but fence device {id} connects to port {}",
+        "libvirt is configured for port {port}, but fence device {id} connects to port {}: it will be refused unless systemd listens there instead",
         first.port()?
     );
-    let help = format!("use port {port} in `hypervisor_uri`, as in `HOST:{port}`");
+    let help = lookup_step(name).then(format!(
+        "use that port both in `hypervisor_uri` and as `{name}`"
+    ));
     let related = |finding: Finding, uri: &&HypervisorUri<'_, '_>| {
         finding.related_in(FileId::Cib, uri.port_span(), "connects to another port")
     };

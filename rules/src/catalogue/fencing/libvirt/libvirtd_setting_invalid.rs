@@ -6,6 +6,7 @@ use cib_model::libvirt::{DaemonValue, WrittenSetting};
 use cib_model::text::{quote_value, suggest};
 
 use crate::prelude::*;
+use crate::shared::libvirtd::safe_value_advice;
 
 pub(crate) const RULE: Rule = Rule {
     id: "libvirtd-setting-invalid",
@@ -68,7 +69,10 @@ fn check(cx: &mut Context<'_>) {
             let finding = Finding::new(subject, written.span, message)
                 .in_file(conf.file)
                 .severity(severity)
-                .help(help(setting, written))
+                .help(
+                    safe_value_advice(cx.cluster, conf, setting.name)
+                        .unwrap_or_else(|| help(setting, written)),
+                )
                 .edits_daemon_conf(conf);
             cx.report(finding);
         }
@@ -149,8 +153,6 @@ fn help(setting: &DaemonSetting, written: &WrittenSetting<'_>) -> String {
             let port = port.or(setting.default).unwrap_or("PORT");
             format!("set `{name} = \"{port}\"`")
         }
-        // `none` would give root access to anyone, and `polkit` never works over the network.
-        _ if name == "auth_tcp" => "set `auth_tcp = \"sasl\"`".to_owned(),
         DaemonSettingKind::Flag => format!("set `{name} = 1` or `{name} = 0`"),
         DaemonSettingKind::List if !setting.values.is_empty() => {
             format!(

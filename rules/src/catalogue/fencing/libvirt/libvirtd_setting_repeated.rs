@@ -1,6 +1,9 @@
 //! `libvirtd-setting-repeated`: a libvirt daemon setting is repeated with another value
 
+use cib_model::libvirt::WrittenSetting;
+
 use crate::prelude::*;
+use crate::shared::libvirtd::{harm_of, is_port_or_address, lookup_step};
 
 pub(crate) const RULE: Rule = Rule {
     id: "libvirtd-setting-repeated",
@@ -48,9 +51,20 @@ fn check(cx: &mut Context<'_>) {
             let subject = Subject::new("setting", setting.name);
             let finding = Finding::new(subject, setting.name_span, message)
                 .in_file(conf.file)
-                .related(first.name_span, "libvirt uses this value")
-                .help(format!("keep only one {name} line"))
-                .edits_daemon_conf(conf);
+                .related(first.name_span, "libvirt uses this value");
+            let harm = |written: &WrittenSetting<'_>| {
+                harm_of(cx.cluster, conf, written.name, &written.value)
+            };
+            let finding = if let (Some(harm), None) = (harm(setting), harm(first)) {
+                finding.help(format!("remove this line: on its own, it would {harm}"))
+            } else if is_port_or_address(setting.name) {
+                let step = format!("keep only one {name} line, with that value");
+                finding.help(lookup_step(setting.name).then(step))
+            } else {
+                finding
+                    .help(format!("keep only one {name} line"))
+                    .edits_daemon_conf(conf)
+            };
             cx.report(finding);
         }
     }

@@ -4,7 +4,7 @@ use cib_model::facts;
 use cib_model::text::{quote_value, suggest};
 
 use crate::prelude::*;
-use crate::shared::libvirtd::has_tcp_login;
+use crate::shared::libvirtd::{harm_of, is_port_or_address, lookup_step};
 
 pub(crate) const RULE: Rule = Rule {
     id: "libvirtd-setting-unknown",
@@ -64,15 +64,13 @@ fn check(cx: &mut Context<'_>) {
             );
             let subject = Subject::new("setting", setting.name);
             let finding = Finding::new(subject, setting.name_span, message).in_file(conf.file);
-            let allows_anyone = match meant {
-                "auth_tcp" => setting.value.text() == Some("none"),
-                "listen_tcp" => setting.value.number() == Some("1") && !has_tcp_login(conf),
-                _ => false,
-            };
-            cx.report(if allows_anyone {
-                finding.help(format!(
-                    "remove the line: as `{meant}`, it would allow TCP connections without a login"
-                ))
+            if let Some(harm) = harm_of(cx.cluster, conf, meant, &setting.value) {
+                cx.report(finding.help(format!("remove the line: as `{meant}`, it would {harm}")));
+                continue;
+            }
+            cx.report(if is_port_or_address(meant) {
+                let step = format!("replace the line with one that sets `{meant}` to that value");
+                finding.help(lookup_step(meant).then(step))
             } else {
                 finding
                     .help(format!("did you mean `{meant}`?"))

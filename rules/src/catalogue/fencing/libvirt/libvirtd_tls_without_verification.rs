@@ -17,7 +17,7 @@ pub(crate) const RULE: Rule = Rule {
           `tls_no_verify_certificate = 1`, it does not check them. Unless `auth_tls` requires \
           another login, anyone who reaches the port is root on the hypervisor. The connection is \
           encrypted, but open to everyone.",
-    remedy: "Remove `tls_no_verify_certificate` and give each node a client certificate, or \
+    remedy: "Give each node a client certificate and remove `tls_no_verify_certificate`, or \
           require a login: `auth_tls = \"sasl\"`.",
     references: &[references::LIBVIRT_REMOTE, references::LIBVIRT_TLS],
     bad: &[
@@ -85,7 +85,10 @@ fn check(cx: &mut Context<'_>) {
         let mut finding = Finding::new(subject, setting.span, message)
             .in_file(daemon.file)
             .severity(severity)
-            .help("remove `tls_no_verify_certificate` and give each node a client certificate")
+            .help(
+                Help::from("give each node a client certificate")
+                    .and("remove `tls_no_verify_certificate`"),
+            )
             .edits_daemon_conf(daemon);
         if let Some(uri) = used {
             let words = "needs the open port";
