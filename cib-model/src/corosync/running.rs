@@ -128,7 +128,9 @@ impl RunningVotes {
 
 impl RunningMember {
     fn parse(columns: &[&str]) -> Option<Self> {
-        let columns = columns.strip_suffix(&["(local)"]).unwrap_or(columns);
+        // Corosync 3.2 can print a text of the quorum device after the name: `n1 [site A] (local)`.
+        let is_after_name = |column: &&str| *column == "(local)" || column.starts_with('[');
+        let columns = columns.split(is_after_name).next()?;
         // The column of the device is there only if its daemon runs on some node.
         let (id, votes, device, name) = match *columns {
             [id, votes, name] | [id, votes, "NR", name] => {

@@ -16,6 +16,8 @@ pub enum Transport {
 
 /// The release that raised the default of `token`.
 const LONGER_TOKEN_SINCE: Version = Version::new(3, 1, 0);
+/// The release whose standard build has only `knet`, and always encrypts (`totem_get_crypto` in `exec/totemconfig.c`).
+const ENCRYPTS_SINCE: Version = Version::new(3, 2, 0);
 const SHORT_TOKEN: u64 = 1000;
 const LONG_TOKEN: u64 = 3000;
 
@@ -67,15 +69,27 @@ impl CorosyncConf<'_> {
         Some(if is_long { LONG_TOKEN } else { SHORT_TOKEN })
     }
 
+    /// Returns whether corosync starts only with `knet`, a cipher and a hash, as the standard build of 3.2 and later does.
+    /// `None` if the release is not known.
+    pub fn requires_encryption(&self) -> Option<bool> {
+        match self.release() {
+            Some(release) => Some(release >= ENCRYPTS_SINCE),
+            None => (self.generation() == Generation::Older).then_some(false),
+        }
+    }
+
     /// Returns the effective cipher and hash algorithms.
     ///
-    /// `secauth: on` enables both, and is the default before corosync 3. An explicit `crypto_cipher` or `crypto_hash`
-    /// overrides it.
+    /// `secauth: on` enables both, and is the default before corosync 3 and since 3.2. An explicit `crypto_cipher` or
+    /// `crypto_hash` overrides it.
     pub fn crypto(&self) -> (&str, &str) {
         let secauth = self.value("totem.secauth").map(|entry| entry.value);
         let (cipher, hash) = match self.generation() {
             Generation::Older if secauth != Some("off") => ("aes256", "sha1"),
             _ if secauth == Some("on") => ("aes256", "sha256"),
+            _ if secauth.is_none() && self.requires_encryption() == Some(true) => {
+                ("aes256", "sha256")
+            }
             _ => ("none", "none"),
         };
         let named = |name| self.value(name).map(|entry| entry.value);

@@ -210,6 +210,21 @@ pub(crate) fn has_effective_value(conf: &CorosyncConf<'_>, name: &str, value: &s
     }
 }
 
+/// Returns the advice to change the transport to `knet`, with the node ids that it needs.
+pub(crate) fn knet_advice(conf: &CorosyncConf<'_>) -> &'static str {
+    let members = conf.members();
+    if members.is_empty() || members.iter().any(|member| member.id().is_none()) {
+        "list each node in `nodelist` with a `name` and a `nodeid` from 1 to 65535, and set `transport: knet`"
+    } else if members
+        .iter()
+        .any(|member| member.id() > Some(u16::MAX.into()))
+    {
+        "give each node a `nodeid` from 1 to 65535, and set `transport: knet`"
+    } else {
+        "set `transport: knet`"
+    }
+}
+
 /// Returns a help text that lists the values that a setting accepts.
 pub(crate) fn allowed_values_help(key: &str, value: &CorosyncValue) -> String {
     match value {

@@ -86,3 +86,64 @@ fn target_reports_what_the_upgrade_breaks() {
     let expected = "error[corosync-upgrade-breaks] the transport `udpu` supports only one link";
     assert!(result.stdout.contains(expected), "{}", result.stdout);
 }
+
+#[test]
+fn corosync_3_2_needs_knet_and_encryption() {
+    const REFUSED: &str = "error[corosync-crypto-refused]";
+    // The findings for 3.1, for 3.2, and without a release.
+    for (totem, old, new, unknown) in [
+        (
+            "transport: udpu",
+            "info[corosync-transport-outdated]",
+            REFUSED,
+            "info[corosync-transport-outdated]",
+        ),
+        (
+            "transport: knet\nsecauth: off",
+            "info[corosync-unencrypted]",
+            REFUSED,
+            "info[corosync-unencrypted]",
+        ),
+        (
+            "transport: knet\ncrypto_cipher: none\ncrypto_hash: sha256",
+            "",
+            REFUSED,
+            "",
+        ),
+        (
+            "transport: knet",
+            "info[corosync-unencrypted]",
+            "",
+            "info[corosync-unencrypted]",
+        ),
+        (
+            "transport: knet\ncrypto_cipher: aes256",
+            REFUSED,
+            "",
+            REFUSED,
+        ),
+        ("transport: knet\nsecauth: on", "", "", ""),
+    ] {
+        let conf = format!("totem {{\nversion: 2\n{totem}\n}}\n");
+        let sandbox = Sandbox::new(&[("corosync.conf", conf.as_bytes())]);
+        let rules =
+            "--select=corosync-crypto-refused,corosync-unencrypted,corosync-transport-outdated";
+        for (release, finding) in [(Some("3.1.9"), old), (Some("3.2.0"), new), (None, unknown)] {
+            let mut args = vec![rules, "corosync.conf"];
+            args.extend(
+                release
+                    .iter()
+                    .flat_map(|release| ["--corosync-version", release]),
+            );
+            let output = sandbox.run(&args).stdout;
+            let expected = usize::from(!finding.is_empty());
+            assert!(
+                output.lines().count() == expected && output.contains(finding),
+                "{totem}, {release:?}: {output}"
+            );
+            if release.is_none() && !finding.is_empty() {
+                assert!(output.contains(" 3.2"), "{output}");
+            }
+        }
+    }
+}

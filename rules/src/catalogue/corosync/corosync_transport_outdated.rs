@@ -3,7 +3,7 @@
 use cib_model::corosync::{Generation, Transport};
 
 use crate::prelude::*;
-use crate::shared::corosync::corosync_confs;
+use crate::shared::corosync::{corosync_confs, knet_advice};
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-transport-outdated",
@@ -13,7 +13,7 @@ pub(crate) const RULE: Rule = Rule {
     since: "0.1.0",
     summary: "The transport `udp` or `udpu` supports only one link and no encryption",
     why: "Since corosync 3 only `knet` supports encryption and several links; `udp` and `udpu` \
-          remain for existing clusters. Corosync 2 does not have `knet`.",
+          remain for existing clusters, until the standard build of corosync 3.2 drops them. Corosync 2 does not have `knet`.",
     remedy: "Change to `transport: knet` while the cluster is stopped, with the same key on all \
           nodes. Each node needs a `nodeid` from 1 to 65535.",
     references: &[references::COROSYNC_CONF],
@@ -63,25 +63,21 @@ fn check(cx: &mut Context<'_>) {
         let Some(entry) = conf.value("totem.transport") else {
             continue;
         };
-        let is_old = conf.generation() == Generation::Older;
-        if is_old || conf.transport() == Transport::Knet {
+        // `corosync-crypto-refused` reports a release that is known to refuse the transport.
+        let is_refused = conf.requires_encryption();
+        if conf.generation() == Generation::Older
+            || conf.transport() == Transport::Knet
+            || is_refused == Some(true)
+        {
             continue;
         }
-        let message = format!(
+        let mut message = format!(
             "the transport {} supports only one link and no encryption",
             quote_value(entry.value)
         );
-        let members = conf.members();
-        let help = if members.is_empty() || members.iter().any(|member| member.id().is_none()) {
-            "list each node in `nodelist` with a `name` and a `nodeid` from 1 to 65535, and set `transport: knet`"
-        } else if members
-            .iter()
-            .any(|member| member.id() > Some(u16::MAX.into()))
-        {
-            "give each node a `nodeid` from 1 to 65535, and set `transport: knet`"
-        } else {
-            "set `transport: knet`"
-        };
-        cx.report(Finding::for_corosync_value(conf, entry, message).help(help));
+        if is_refused.is_none() {
+            message.push_str(": corosync 3.2 and later refuse it");
+        }
+        cx.report(Finding::for_corosync_value(conf, entry, message).help(knet_advice(conf)));
     }
 }
