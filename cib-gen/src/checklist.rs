@@ -20,7 +20,7 @@ use situation::ChecklistInput;
 
 use cib_model::Version;
 use cib_model::corosync::CorosyncConf;
-use cib_model::internal::has_diskless_sbd;
+use cib_model::internal::{RebootCommand, has_diskless_sbd};
 
 use crate::base::Base;
 use crate::base::context::ClusterContext;
@@ -28,6 +28,7 @@ use crate::diagnostic::error::Error;
 use crate::diagnostic::note::Note;
 use crate::generate::inputs::Inputs;
 use crate::plan::build_plan;
+use crate::plan::options::option_name;
 use crate::spec::{Sbd, Spec};
 
 /// The checklist. Its `Display` is Markdown that is also readable in a terminal.
@@ -74,7 +75,17 @@ fn plan_checklist(
     pacemaker: Option<Version>,
 ) -> Result<Checklist, Error> {
     let plan = build_plan(spec, base, corosync, pacemaker)?;
+    let timeout = option_name("fencing-timeout", plan.version);
+    let planned = plan
+        .options
+        .iter()
+        .find(|option| Some(option.name) == timeout);
     let input = ChecklistInput {
+        reboot: match (planned, base) {
+            (Some(option), _) => RebootCommand::for_option(&option.value),
+            (None, Some(base)) => RebootCommand::of(&base.cluster),
+            (None, None) => RebootCommand::default(),
+        },
         spec,
         plan: &plan,
         members: corosync::corosync_members(&plan, base, corosync),

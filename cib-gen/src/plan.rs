@@ -5,7 +5,7 @@ mod device;
 pub(crate) mod devices;
 pub(crate) mod existing;
 mod hypervisor;
-mod options;
+pub(crate) mod options;
 pub(crate) mod topology;
 
 use cib_model::corosync::CorosyncConf;

@@ -70,6 +70,8 @@ pub struct DrillReport {
     has_status: bool,
     /// Whether the cluster may differ from the simulated one, because part of the input was not read as it is.
     is_read_in_part: bool,
+    /// The phrase for the CIB, if `--live` has not read the running cluster.
+    other_cib: Option<String>,
     is_fencing_disabled: bool,
     conditions: Conditions,
     pending: pending::Pending,

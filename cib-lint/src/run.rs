@@ -35,11 +35,10 @@ pub(crate) struct Run<'r, W> {
 }
 
 /// What the command knows about a run as a whole. A library call uses the default.
-#[derive(Debug, Clone, Copy, Default)]
-#[expect(clippy::struct_excessive_bools, reason = "they are independent flags")]
+#[derive(Debug, Clone, Default)]
 pub(crate) struct ReportOptions {
-    /// Whether the CIB of the running cluster is among the files.
-    pub(crate) is_live: bool,
+    /// The phrase for the CIB of `--live`, if that is among the files.
+    pub(crate) live_name: Option<String>,
     /// Whether no finding fails the run, as with `--exit-zero`.
     pub(crate) is_tolerated: bool,
     pub(crate) hides_infos: bool,
@@ -172,7 +171,7 @@ impl<'r, W: Workers> Run<'r, W> {
         }
 
         let review = &mut self.review;
-        review.is_live = options.is_live;
+        review.live_name = options.live_name;
         review.is_tolerated = options.is_tolerated;
         review.merge_repeated_findings(self.files.plays());
         review.report.update_effective_severities();

@@ -77,7 +77,7 @@ pub use history::incident::Incident;
 pub(crate) use html::{history_title, section};
 pub use json::json;
 pub use logs::LogLine;
-pub use monitoring::{Verdict, nagios, prometheus};
+pub use monitoring::{NoReport, Verdict, nagios, prometheus};
 use serde::Serialize;
 pub use terminal::text;
 
@@ -145,6 +145,18 @@ pub enum StatusError {
         "{0} has no status section in XML; on a cluster node, run `cib-lint status --live`, or save `cibadmin --query >cib.xml`"
     )]
     NoStatus(String),
+    /// The CIB has no node states yet, and corosync has no quorum.
+    #[error(
+        "the cluster has no quorum, and no status yet: Pacemaker may be starting; other nodes may still be running the services, \
+         so check their consoles and the network (`corosync-quorumtool -s`)"
+    )]
+    NoQuorum,
+    /// The CIB of the running cluster has no node states yet.
+    #[error("the cluster has no status yet, and may be starting; try again in a minute")]
+    Starting,
+    /// The shadow or file that `--live` has read, which this phrase describes, has no node states.
+    #[error("{0} has no status section, and is not the running cluster")]
+    OtherCibWithoutStatus(String),
     /// The CIB lacks a part of the configuration.
     #[error(
         "{0} has only a part of the configuration; use the complete CIB: cibadmin --query >cib.xml"

@@ -29,6 +29,8 @@ pub(crate) mod git;
 #[cfg(feature = "live")]
 pub mod identity;
 #[cfg(feature = "cli")]
+pub mod live_cib;
+#[cfg(feature = "cli")]
 pub mod manual;
 #[cfg(feature = "cli")]
 pub mod output_stream;

@@ -42,6 +42,8 @@ pub use crate::cluster::fencing::node_machines::{
     Machine, MachineKind, NodeMachine, is_same_host, node_machines,
 };
 pub use crate::cluster::fencing::race::{FenceRace, RaceTarget, lacks_priorities};
+pub use crate::cluster::fencing::reboot_command::RebootCommand;
+pub use crate::cluster::fencing::scsi_update::describe_scsi_update;
 pub use crate::cluster::fencing::steps::left_out_of_levels;
 pub use crate::cluster::host_lists::{host_machine_entries, mapped_plug};
 pub use crate::cluster::machines::{

@@ -201,7 +201,7 @@ fn disruptive_tests(hosts: &[Host<'_>], input: &ChecklistInput<'_>) -> Vec<Item>
         let node = &target.node;
         let by = describe_other_nodes(node, &nodes);
         items.push(Item::new(format!("On {by}, fence `{node}`.")).verified_by(
-            format!("stonith_admin --reboot {node}"),
+            input.reboot.for_node(node),
             "no output, exit status 0 (`echo $?`) within a minute",
         ));
         items.push(restart_test(host, &target.domain));
@@ -220,7 +220,7 @@ fn disruptive_tests(hosts: &[Host<'_>], input: &ChecklistInput<'_>) -> Vec<Item>
             "On {by}, fence `{node}`. It stays off, also in the tests below: start it on one hypervisor. Repeat this after a migration to each hypervisor."
         );
         items.push(Item::new(text).verified_by(
-            format!("stonith_admin --reboot {node}"),
+            input.reboot.for_node(node),
             "no output, exit status 0 (`echo $?`); `virsh list` shows the domain on no hypervisor",
         ));
     }

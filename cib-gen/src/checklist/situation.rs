@@ -3,6 +3,7 @@
 use std::collections::HashSet;
 
 use cib_model::facts::DirectDriver;
+use cib_model::internal::RebootCommand;
 use cib_model::libvirt::LibvirtUri;
 
 use crate::agent::Agent;
@@ -18,6 +19,8 @@ pub(super) struct ChecklistInput<'a> {
     pub(super) has_corosync_conf: bool,
     /// Whether a pair uses a quorum device instead of `two_node`, as it must if sbd runs without a disk.
     pub(super) needs_quorum_device: bool,
+    /// The command that fences a node, once the plan is applied.
+    pub(super) reboot: RebootCommand,
 }
 
 /// A node that runs corosync.

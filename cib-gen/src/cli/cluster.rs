@@ -5,15 +5,14 @@ use std::path::Path;
 
 use cib_lint::NotChecked;
 use cib_lint::cli::LiveCorosync;
+use cib_lint::system::live_cib::LiveCib;
 use cib_lint::system::{cibadmin, crash, privacy};
 use cib_model::{SourceFile, Version};
 use clap::Args;
 
 use super::input;
-use super::message::Failure;
+use super::message::{Failure, Messages};
 use crate::base::context::ClusterContext;
-
-const LIVE: &str = "the running cluster";
 
 #[derive(Debug, Args)]
 pub(super) struct ClusterArguments {
@@ -54,6 +53,7 @@ impl ClusterArguments {
     pub(super) fn read<'f>(
         &'f self,
         others: impl IntoIterator<Item = &'f OsString>,
+        messages: &mut Messages,
     ) -> Result<ClusterFiles, Failure> {
         let files = others.into_iter().chain(&self.base).chain(&self.corosync);
         if files.filter(|file| *file == "-").count() > 1 {
@@ -62,10 +62,15 @@ impl ClusterArguments {
         let file =
             |path: &Option<OsString>| path.as_deref().map(input::read_nonempty_file).transpose();
         let base = if self.live {
-            crash::add_input(LIVE);
+            let live = LiveCib::from_environment();
+            if let Some(note) = live.note() {
+                messages.remark(&note);
+            }
+            let name = live.to_string();
+            crash::add_input(&name);
             privacy::record_other_input();
             let bytes = cibadmin::query().map_err(Failure::Live)?;
-            let cib = input::decode_text(LIVE, bytes)?;
+            let cib = input::decode_text(&name, bytes)?;
             // The result would lack the hidden parts, and so delete them.
             if cibadmin::may_be_filtered(&cib) {
                 let [reason, help] = cibadmin::FILTERED_REPLY.map(str::to_owned);

@@ -34,9 +34,10 @@ pub(super) use repository::is_playbook_or_yaml;
 pub(super) use search_settings::SearchSettings;
 
 use crate::input::archive::Role;
-use crate::input::{self, EXPECTED, InputRejection};
+use crate::input::{self, EXPECTED, InputRejection, Note};
 use crate::names;
 use crate::system::cibadmin::{self, LiveError};
+use crate::system::live_cib::LiveCib;
 use crate::system::privacy;
 use crate::text::sanitize::plain;
 
@@ -177,6 +178,12 @@ impl Input {
             Self::File(path) | Self::Found(path) | Self::Part(Some(path)) => Some(path),
             Self::Stdin | Self::Live | Self::Part(None) => None,
         }
+    }
+
+    /// Returns the note that `--live` does not read the cluster of this machine, if that is so.
+    fn other_cib_note() -> Option<Note> {
+        let note = LiveCib::from_environment().note()?;
+        Some(Note::skipped(&Self::Live.name(), note))
     }
 
     fn name(&self) -> String {

@@ -180,6 +180,7 @@ impl DrillReport {
     pub(crate) fn with_files(mut self, project: &Project<'_>) -> Self {
         self.is_read_in_part = project.unread.iter().any(NotChecked::leaves_cluster_open)
             || project.cluster.is_filtered();
+        self.other_cib.clone_from(&project.config.other_cib);
         self.add_verdicts(&FencingFindings::of_project(project).verdicts);
 
         for event in &mut self.events {
@@ -220,6 +221,7 @@ impl DrillReport {
             idle_by: blocking_option(cluster).map(str::to_owned),
             has_status: !cluster.node_statuses().is_empty(),
             is_read_in_part: false,
+            other_cib: None,
             pacemaker: cluster.version.to_string(),
             conditions: Conditions::default(),
             pending: Pending::default(),

@@ -6,13 +6,20 @@ use super::DrillReport;
 use super::effect::{Kind, Severity};
 use super::sections::blame;
 use crate::report::outcome::Outcome;
-use crate::text::phrases::{name, short_list};
+use crate::text::phrases::{name, short_list, with_other_cib};
 
 /// The maximum number of resources that the line names.
 const MAX_RESOURCES: usize = 3;
 
 /// Returns the last line of the report. `outcome` decides the exit status, and can tolerate an outage.
 pub(crate) fn result_line(report: &DrillReport, outcome: Outcome) -> String {
+    with_other_cib(
+        describe_outcome(report, outcome),
+        report.other_cib.as_deref(),
+    )
+}
+
+fn describe_outcome(report: &DrillReport, outcome: Outcome) -> String {
     let severity = report.worst();
     let down: BTreeSet<_> = report
         .gaps()

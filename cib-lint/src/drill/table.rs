@@ -7,6 +7,7 @@ use std::io::{self, Write};
 use super::DrillReport;
 use super::effect::Severity;
 use super::sections::{self, Overview, Row, Section};
+use crate::text::phrases::with_other_cib;
 use crate::text::terminal::{Page, Style, pad, words_and_code, wrap_hanging};
 
 const MIN_WIDTH: usize = 60;
@@ -42,6 +43,7 @@ pub fn table(
     // A long table pushes the first line off the screen.
     page.blank_line();
     let verdict = format!("Result: {}", overview.verdict.text);
+    let verdict = with_other_cib(verdict, report.other_cib.as_deref());
     add_paragraph(&mut page, &verdict, overview.verdict.style);
     page.write(out)
 }

@@ -117,6 +117,7 @@ fn report(nodes: &str, services: &str, running: &str, events: &[(&str, &str)]) -
     DrillReport {
         has_status: false,
         is_read_in_part: false,
+        other_cib: None,
         pacemaker: "2.1.5".to_owned(),
         cluster: None,
         nodes: nodes.split_whitespace().map(str::to_owned).collect(),

@@ -164,7 +164,7 @@ fn reason_for(node: &NodeVerdict, cluster: &Cluster<'_>) -> Option<Weakness> {
         }
         Fenceability::Disputed if node.has_failed_earlier => format!(
             "unknown: an earlier attempt to fence it has failed; {}",
-            node.advice_after_failure()
+            node.advice_after_failure(cluster)
         ),
         Fenceability::Disputed => format!("unknown: may not work, because {causes}"),
         Fenceability::Unknown => {

@@ -15,6 +15,7 @@ use crate::probe::report::{Outcome as ProbeOutcome, ProbeReport};
 use crate::report::core_reason::FILTERED;
 use crate::report::not_checked::{Cause, NotChecked, Topic, unjudged};
 use crate::report::outcome::Outcome;
+use crate::text::phrases::with_other_cib;
 use crate::text::sanitize::plain;
 use crate::text::terminal::{Page, Style};
 
@@ -47,6 +48,8 @@ pub struct FencingCheck {
     offline_nodes: BTreeSet<String>,
     #[serde(skip)]
     risk: Option<String>,
+    #[serde(skip)]
+    other_cib: Option<String>,
     /// Whether the command exits with 0 even if the check fails.
     #[serde(skip)]
     pub(crate) is_tolerated: bool,
@@ -170,6 +173,7 @@ impl FencingCheck {
             outcome: outcome.with_unread(&project.unread),
             nodes: findings.verdicts,
             risk: findings.risk,
+            other_cib: project.config.other_cib.clone(),
             is_tolerated: false,
             offline_nodes: unjudged::offline_nodes(cluster),
             failure_messages: failures
@@ -212,6 +216,10 @@ impl FencingCheck {
 
     /// Returns the last line of the report, which begins with the outcome.
     pub(crate) fn result_line(&self) -> String {
+        with_other_cib(self.describe_outcome(), self.other_cib.as_deref())
+    }
+
+    fn describe_outcome(&self) -> String {
         let start = match self.outcome {
             Outcome::Passed if self.risk.is_some() => "Passed, at risk",
             Outcome::Passed => "Passed",

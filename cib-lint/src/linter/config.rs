@@ -75,6 +75,8 @@ pub struct Config {
     pub(crate) local_node: Option<String>,
     /// Whether the CIB is that of the running cluster.
     pub(crate) is_live: bool,
+    /// The phrase for the CIB, if `--live` has read a shadow, a file or another machine.
+    pub(crate) other_cib: Option<String>,
     /// The name of the CIB from which ACLs may have removed parts.
     pub(crate) filtered_cib: Option<String>,
     /// What the fencer knows about the attempts to fence the nodes.
@@ -124,6 +126,7 @@ impl Default for Config {
             has_whole_crm_files: false,
             local_node: None,
             is_live: false,
+            other_cib: None,
             filtered_cib: None,
             fencer: FencerAnswer::NotAsked,
             shipped_agents: Vec::new(),

@@ -42,8 +42,8 @@ pub struct Review {
     pub(crate) clusters: Vec<ClusterResult>,
     /// Whether no finding fails the run, as with `--exit-zero`.
     pub(crate) is_tolerated: bool,
-    /// Whether the CIB of the running cluster is among the files.
-    pub(crate) is_live: bool,
+    /// The phrase for the CIB of `--live`, such as "the running cluster", if that is among the files.
+    pub(crate) live_name: Option<String>,
     /// Whether the user has [no flags and no settings](crate::linter::Config::lacks_options).
     pub(crate) lacks_options: bool,
     /// The [time](crate::linter::Config::now) of the lint.

@@ -18,7 +18,7 @@ use super::obstacle::{Obstacle, ObstacleKind};
 use super::report::{ProbeReport, ProbedNode};
 use crate::linter::core_checks::verdict::NodeVerdict;
 use crate::system::cibsecret::{self, SecretError};
-use crate::system::{fencer, identity};
+use crate::system::{fencer, identity, live_cib};
 
 /// A function that runs checks, and returns their results in the same order.
 pub(crate) type RunChecks<'r> = &'r dyn Fn(&[Check]) -> Vec<Result<Machine, Obstacle>>;
@@ -29,8 +29,8 @@ pub(crate) fn probe(
     verdicts: &mut [NodeVerdict],
     run: RunChecks<'_>,
 ) -> Result<ProbeReport, String> {
-    if identity::has_other_cib() {
-        return Err("--probe needs the running cluster of this machine; unset CIB_file, CIB_shadow, CIB_server and CIB_port".into());
+    if live_cib::is_other() {
+        return Err("--probe needs the running cluster of this machine; unset CIB_file, CIB_shadow and CIB_port".into());
     }
 
     let name = identity::node_name()

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use cib_model::internal::RebootCommand;
 use cib_model::secrets::Secrets;
 use cib_model::text::quote_value;
 use cib_rules::internal::{PROBE_ADVICE, earlier_failure_advice};
@@ -111,7 +112,7 @@ pub(crate) enum Reason {
     /// The nodes wait to be fenced, and the fencer does not tell whether attempts have failed.
     HistoryUnread,
     /// An attempt to fence the nodes has failed, and no device has fenced them since.
-    FailedEarlier,
+    FailedEarlier(RebootCommand),
     /// The device lacks a host list, which would be this parameter.
     NoHostList(&'static str),
     /// This parameter of the device is masked or computed.
@@ -219,7 +220,7 @@ impl Reason {
                 &format!("the file does not show whether another node can use {device}")
             }
             Self::FailedStart => &format!("{device} has failed to start on {nodes}"),
-            Self::FailedEarlier => &format!("an earlier attempt to fence {nodes} has failed"),
+            Self::FailedEarlier(_) => &format!("an earlier attempt to fence {nodes} has failed"),
             Self::HistoryUnread => {
                 &format!("{nodes} must be fenced, and the fencing history cannot be read")
             }
@@ -302,9 +303,9 @@ impl Reason {
             Self::Disputed => "check that the CIB and corosync.conf have the same nodes",
             Self::Maintenance => "check again afterwards",
             Self::FailedStart => &format!("{PROBE_ADVICE} there"),
-            Self::FailedEarlier => match Vec::from_iter(&concerned.nodes)[..] {
-                [node] => &earlier_failure_advice(node),
-                _ => &format!("for each node, {}", earlier_failure_advice("NODE")),
+            Self::FailedEarlier(reboot) => match Vec::from_iter(&concerned.nodes)[..] {
+                [node] => &earlier_failure_advice(*reboot, node),
+                _ => &format!("for each node, {}", earlier_failure_advice(*reboot, "NODE")),
             },
             Self::HistoryUnread => &format!("as root, {PROBE_ADVICE}"),
             Self::NoHostList(name) => &format!("add `{name}`, or {PROBE_ADVICE}"),

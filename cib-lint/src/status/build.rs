@@ -6,7 +6,9 @@ use cib_model::Cluster;
 use cib_model::cluster::{ActiveInstance, ClusterResource, RecordedFailure};
 use cib_model::drill::{Drill, PlanAction};
 use cib_model::input::{Companions, HostFiles};
-use cib_model::internal::{StableSort as _, assumes_votes, changed_cluster, with_files_of};
+use cib_model::internal::{
+    StableSort as _, assumes_votes, changed_cluster, lacks_quorum, with_files_of,
+};
 use cib_model::secrets::Secrets;
 use cib_model::text::{quote_value, suggest};
 use cib_model::value::{self, DateTime};
@@ -149,6 +151,9 @@ impl StatusReport {
 pub(super) fn check_complete(cluster: &Cluster<'_>) -> Result<(), StatusError> {
     let name = || plain(cluster.parsed().source.name()).into_owned();
     if cluster.node_statuses().is_empty() {
+        if lacks_quorum(cluster) {
+            return Err(StatusError::NoQuorum);
+        }
         return Err(StatusError::NoStatus(name()));
     }
     // An outage counts even if ACLs hide other objects.

@@ -77,7 +77,7 @@ impl<'s> Outlook<'s> {
         let cluster = self.snapshot.cluster;
         let mut waiting = nodes_awaiting_fencing(cluster).into_iter();
         if !waiting.any(|node| node.is_named(self.node)) {
-            return Some(verdict.advice_after_failure());
+            return Some(verdict.advice_after_failure(cluster));
         }
         // After a probe, its report has the remaining steps.
         (!verdict.has_passed_probe).then(|| failed_fencing_advice(cluster, self.node).into_string())

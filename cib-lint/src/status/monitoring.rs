@@ -22,13 +22,23 @@ pub enum Verdict {
     Unknown = 3,
 }
 
+/// The reason why there is no report.
+#[derive(Debug, Clone, Copy)]
+pub struct NoReport<'r> {
+    /// The message.
+    pub reason: &'r str,
+    /// Whether the services are known not to run here, as without quorum.
+    pub is_outage: bool,
+}
+
 impl Verdict {
     /// Returns the verdict on a report, or on the reason why there is none.
-    pub fn of(report: Result<&StatusReport, &str>) -> Self {
+    pub fn of(report: Result<&StatusReport, NoReport<'_>>) -> Self {
         match report {
             Ok(report) if report.health.is_outage => Self::Critical,
             Ok(report) if report.has_alarm() || !concerns(report).is_empty() => Self::Warning,
             Ok(report) if report.health.is_known && unread(report).is_none() => Self::Ok,
+            Err(missing) if missing.is_outage => Self::Critical,
             _ => Self::Unknown,
         }
     }
@@ -56,27 +66,30 @@ fn unread(report: &StatusReport) -> Option<&str> {
 }
 
 /// Writes the one line of a Nagios plugin, for a report or for the reason why there is none.
-pub fn nagios(report: Result<&StatusReport, &str>, out: &mut dyn Write) -> io::Result<()> {
+pub fn nagios(report: Result<&StatusReport, NoReport<'_>>, out: &mut dyn Write) -> io::Result<()> {
     let verdict = Verdict::of(report);
-    let text = report.map_or_else(str::to_owned, |report| {
-        let summary = &report.summary;
-        let but = report.health.conjunction;
-        let mut concerns = concerns(report);
-        concerns.retain(|concern| Some(*concern) != report.health.risks.implied.as_ref());
-        match (&concerns[..], unread(report)) {
-            _ if report.has_alarm() => match probed::first_failure(report) {
-                Some(failure) => format!("{summary}; {failure}"),
-                None => summary.clone(),
-            },
-            ([], None) => report.headline(),
-            ([], Some(unread)) => format!("{summary}{but}{unread}"),
-            ([only], _) => format!("{summary}{but}{only}"),
-            ([first, more @ ..], _) => {
-                let more = count(more.len(), "more risk");
-                format!("{summary}{but}{first} (and {more})")
+    let text = report.map_or_else(
+        |missing| missing.reason.to_owned(),
+        |report| {
+            let summary = &report.summary;
+            let but = report.health.conjunction;
+            let mut concerns = concerns(report);
+            concerns.retain(|concern| Some(*concern) != report.health.risks.implied.as_ref());
+            match (&concerns[..], unread(report)) {
+                _ if report.has_alarm() => match probed::first_failure(report) {
+                    Some(failure) => format!("{summary}; {failure}"),
+                    None => summary.clone(),
+                },
+                ([], None) => report.headline(),
+                ([], Some(unread)) => format!("{summary}{but}{unread}"),
+                ([only], _) => format!("{summary}{but}{only}"),
+                ([first, more @ ..], _) => {
+                    let more = count(more.len(), "more risk");
+                    format!("{summary}{but}{first} (and {more})")
+                }
             }
-        }
-    });
+        },
+    );
     // A `|` starts the performance data.
     let text = unquoted(text.lines().next().unwrap_or_default()).replace('|', "/");
     let state = format!("{verdict:?}").to_uppercase();
@@ -98,7 +111,10 @@ pub fn nagios(report: Result<&StatusReport, &str>, out: &mut dyn Write) -> io::R
 }
 
 /// Writes the metrics in the text format of Prometheus. If there is no report, the only metric is the state.
-pub fn prometheus(report: Result<&StatusReport, &str>, out: &mut dyn Write) -> io::Result<()> {
+pub fn prometheus(
+    report: Result<&StatusReport, NoReport<'_>>,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     let head = |name, help| format!("# HELP cib_lint_{name} {help}\n# TYPE cib_lint_{name} gauge");
     let help = "0 for no problem, 1 for a risk, 2 for an outage, 3 if that is not known.";
     let state = Verdict::of(report) as u8;

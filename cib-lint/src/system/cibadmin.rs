@@ -12,9 +12,9 @@ use cib_model::{Cluster, SourceFile, parse};
 use crate::report::core_reason;
 #[cfg(feature = "cli")]
 use crate::report::not_checked::unjudged;
-#[cfg(feature = "cli")]
-use crate::system::identity;
 use crate::system::process;
+#[cfg(feature = "cli")]
+use crate::system::{identity, live_cib};
 use crate::text::sanitize::plain;
 
 /// Timeout for the cluster, which normally answers within a second.
@@ -71,8 +71,9 @@ pub fn may_be_filtered(reply: &SourceFile) -> bool {
 /// Returns whether the file in `CIB_file` enables ACLs. `None` if cibadmin uses no file, or if that cannot be read.
 #[cfg(feature = "cli")]
 fn file_enables_acls() -> Option<bool> {
-    // A shadow takes precedence.
-    let path = std::env::var_os("CIB_file").filter(|_| std::env::var_os("CIB_shadow").is_none())?;
+    let live_cib::LiveCib::File(path) = live_cib::LiveCib::from_environment() else {
+        return None;
+    };
     let bytes = std::fs::File::open(path)
         .and_then(cib_model::input::read_limited)
         .ok()?;
@@ -86,7 +87,7 @@ fn acl_user() -> Option<AclUser> {
     // A file has no ACLs unless `CIB_user` is set, and a remote connection logs in as `hacluster` by default. The local
     // cluster accepts that variable only from an unrestricted user.
     let named = || std::env::var("CIB_user").ok();
-    let name = if identity::has_other_cib() || identity::is_root() {
+    let name = if live_cib::is_other() || identity::is_root() {
         Some(named()?)
     } else {
         match identity::user_name() {

@@ -62,12 +62,3 @@ pub fn uuid() -> Option<String> {
     };
     is_uuid(uuid.trim()).then(|| uuid.trim().to_ascii_lowercase())
 }
-
-/// Returns whether the environment makes cibadmin read another CIB than that of this machine's cluster.
-#[cfg(feature = "cli")]
-pub(crate) fn has_other_cib() -> bool {
-    let variables = ["CIB_file", "CIB_shadow", "CIB_server", "CIB_port"];
-    variables
-        .iter()
-        .any(|name| std::env::var_os(name).is_some())
-}

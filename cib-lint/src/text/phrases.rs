@@ -104,6 +104,14 @@ pub(crate) fn first_clause(message: &str) -> &str {
         .unwrap_or(message)
 }
 
+/// Appends to a result the CIB that it is about, if the user could take that for the running cluster.
+pub(crate) fn with_other_cib(result: String, other_cib: Option<&str>) -> String {
+    match other_cib {
+        Some(name) => format!("{result} (in {name})"),
+        None => result,
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -5,6 +5,7 @@ mod deliberate_bans;
 mod expired_bans;
 mod failed_fencing;
 mod lines;
+mod live_view;
 mod open_devices;
 mod running_votes;
 mod survivor;

@@ -12,6 +12,7 @@ mod json;
 mod masks;
 mod permissions;
 mod quiet;
+mod steps;
 
 use std::fs;
 use std::io::Read as _;

@@ -12,6 +12,8 @@ pub(super) mod logic;
 pub(crate) mod named_nodes;
 pub(crate) mod node_machines;
 pub(crate) mod race;
+pub(crate) mod reboot_command;
+pub(crate) mod scsi_update;
 mod shortcuts;
 mod split;
 pub(crate) mod steps;

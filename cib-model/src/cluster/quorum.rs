@@ -294,6 +294,9 @@ pub fn voting_members<'v, 'c>(cluster: &'v Cluster<'c>) -> Option<Vec<&'v Cluste
 
 /// Returns whether the status section shows a node as a present member of corosync.
 pub fn is_in_membership(cluster: &Cluster<'_>, name: &str) -> bool {
+    if let Some(running) = votes_instead_of_status(cluster) {
+        return is_running_member(cluster, running, name);
+    }
     cluster.node_statuses().iter().any(|status| {
         status.name.eq_ignore_ascii_case(name) && status.state.is_in_cluster() == Some(true)
     })
@@ -315,29 +318,42 @@ pub fn missing_without_quorum<'v>(cluster: &'v Cluster<'_>) -> Vec<&'v str> {
         return missing_members(cluster);
     }
 
-    // Until a node that starts alone has elected itself, after `dc-deadtime`, its CIB has no node states and the
-    // `have-quorum` from before. (Seen for 20 seconds with Pacemaker 2.1.5.)
+    // The status can be a moment behind corosync.
     let running = cluster.node_files.running_votes.as_ref();
     let Some(running) = running.filter(|running| !running.is_quorate()) else {
         return Vec::new();
     };
-    let is_online = |name: &str| {
-        let mut elements = cluster.cib.nodes();
-        let element =
-            elements.find(|node| node.uname.as_ref().is_some_and(|it| it.as_str() == name));
-        running.has_member(name, element.map_or("", |node| node.id()))
-    };
     let members = voting_members(cluster).unwrap_or_default();
     let names = members.into_iter().map(|node| &*node.name);
-    names.filter(|name| !is_online(name)).collect()
+    names
+        .filter(|name| !is_running_member(cluster, running, name))
+        .collect()
+}
+
+/// Returns the running votes, if the CIB has no node states.
+///
+/// Until a node that starts alone has elected itself, after `dc-deadtime`, its CIB has none, and the `have-quorum` from
+/// before. (Seen for 20 seconds with Pacemaker 2.1.5.)
+fn votes_instead_of_status<'v>(cluster: &'v Cluster<'_>) -> Option<&'v RunningVotes> {
+    let running = cluster.node_files.running_votes.as_ref()?;
+    cluster.node_statuses().is_empty().then_some(running)
+}
+
+fn is_running_member(cluster: &Cluster<'_>, running: &RunningVotes, name: &str) -> bool {
+    let mut elements = cluster.cib.nodes();
+    let element = elements.find(|node| node.uname.as_ref().is_some_and(|it| it.as_str() == name));
+    running.has_member(name, element.map_or("", |node| node.id()))
 }
 
 fn shows_no_quorum(cluster: &Cluster<'_>) -> bool {
+    if let Some(running) = votes_instead_of_status(cluster) {
+        return !running.is_quorate();
+    }
     let quorum = cluster.cib.have_quorum.as_ref();
     quorum.is_some_and(|quorum| quorum.get() == Ok(false)) && !cluster.node_statuses().is_empty()
 }
 
-/// Returns whether the status is that of a partition without quorum, and the policy does not ignore that.
+/// Returns whether this partition has no quorum, and the policy does not ignore that. Without node states, corosync decides.
 pub fn lacks_quorum(cluster: &Cluster<'_>) -> bool {
     let is_ignored = cluster
         .no_quorum_policy()

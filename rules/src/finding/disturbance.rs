@@ -3,7 +3,7 @@
 use cib_model::change::{Change, ChangeTarget, Commands, Impact};
 use cib_model::cluster::FenceDevice;
 use cib_model::input::FileId;
-use cib_model::internal::{lacks_quorum, uses_reservations};
+use cib_model::internal::{describe_scsi_update, lacks_quorum, uses_reservations};
 use cib_model::text::{prose_list, quote_value, truncated_list};
 use cib_model::value::DateTime;
 use cib_model::{Cluster, Span};
@@ -15,6 +15,9 @@ const MAX_NAMES: usize = 3;
 
 /// The effect of a device that starts to unfence: no node has been unfenced by it.
 pub(crate) const NEW_UNFENCING: &str = "a device that starts to unfence restarts all services";
+
+/// The effect of an edit to a device that unfences, while fencing is disabled.
+const BEFORE_FENCING: &str = "do this before you enable fencing, or it restarts all services";
 
 /// The effect of a help on a running cluster.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -66,8 +69,7 @@ impl Finding {
             .iter()
             .find(|device| device.resource.primitive.place.whole.contains(span));
         let restarts = |change: &Change| commands.impact(change) == Some(Impact::Unfencing);
-        let effect = match (self.changes.iter().find(|change| restarts(change)), device) {
-            _ if cluster.fencing_enabled() == Some(false) => None,
+        let mut effect = match (self.changes.iter().find(|change| restarts(change)), device) {
             (
                 Some(Change::Value {
                     among: ChangeTarget::MetaAttributes(_),
@@ -84,6 +86,9 @@ impl Finding {
             }
             (None, _) => None,
         };
+        if cluster.fencing_enabled() == Some(false) {
+            effect = effect.map(|_| BEFORE_FENCING.to_owned());
+        }
         self.disturbance = effect.map_or(Disturbance::None, Disturbance::Known);
     }
 }
@@ -118,10 +123,11 @@ fn describe_edit<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>, span: Span
     let id = quote_value(device.id());
     let effect = format!("editing {id} restarts all services, because it unfences the nodes");
     let disks = cluster.device_parameter(device, "devices");
-    if uses_reservations(device) && disks.is_some_and(|disks| disks.value.span().contains(span)) {
-        return format!(
-            "{effect}; `pcs stonith update-scsi-devices` changes its disks without a restart"
-        );
+    if uses_reservations(device)
+        && disks.is_some_and(|disks| disks.value.span().contains(span))
+        && let Some(command) = describe_scsi_update(cluster)
+    {
+        return format!("{effect}; {command} changes its disks without a restart");
     }
     effect
 }

@@ -1,7 +1,7 @@
 //! The one way out of a failed fencing: probe, fix the cause, retry, and confirm only a node that is off.
 
 use cib_model::Cluster;
-use cib_model::internal::{is_in_membership, lacks_quorum};
+use cib_model::internal::{RebootCommand, is_in_membership, lacks_quorum};
 use cib_model::text::quote_value;
 
 use crate::finding::{Help, shell_safe_or};
@@ -61,13 +61,18 @@ fn retry_steps(cluster: &Cluster<'_>, node: &str) -> Option<Help> {
         preparation,
         fallback,
     } = Retry::new(cluster, node)?;
-    let retry = format!("{preparation}{}", retry_with(node));
+    let retry = format!(
+        "{preparation}{}",
+        retry_with(RebootCommand::of(cluster), node)
+    );
     Some(Help::from(retry).join("; ", fallback))
 }
 
-fn retry_with(node: &str) -> String {
-    let node = shell_safe_or(node, "NODE");
-    format!("retry with `stonith_admin --reboot {node}`")
+fn retry_with(reboot: RebootCommand, node: &str) -> String {
+    format!(
+        "retry with `{}`",
+        reboot.for_node(shell_safe_or(node, "NODE"))
+    )
 }
 
 fn fallback_advice(cluster: &Cluster<'_>, node: &str) -> String {
@@ -76,20 +81,20 @@ fn fallback_advice(cluster: &Cluster<'_>, node: &str) -> String {
 }
 
 /// Returns the advice for a node that no longer waits to be fenced after a failed attempt, if its devices were not probed.
-pub fn earlier_failure_advice(node: &str) -> String {
+pub fn earlier_failure_advice(reboot: RebootCommand, node: &str) -> String {
     format!(
         "{PROBE_ADVICE} on the other nodes, and fix the cause; then, {}",
-        retest_advice(node)
+        retest_advice(reboot, node)
     )
 }
 
 /// Returns the steps of [`earlier_failure_advice`] that remain once the devices of the node pass the probe.
-pub fn retest_advice(node: &str) -> String {
+pub fn retest_advice(reboot: RebootCommand, node: &str) -> String {
     // While a node is missing, it may be the one that serves on the other side of a split.
     format!(
         "while all nodes are online, put it in standby and {}, which restarts it, \
          or clear the failure with `stonith_admin --history {} --cleanup`",
-        retry_with(node),
+        retry_with(reboot, node),
         shell_safe_or(node, "NODE")
     )
 }

@@ -40,6 +40,56 @@ fn editing_an_unfencing_device_restarts_services() {
 }
 
 #[test]
+fn edit_of_unfencing_device_precedes_enabling_fencing() {
+    for (device, comes_first) in [
+        (
+            "fence_scsi params devices=/dev/sdb meta provides=unfencing",
+            true,
+        ),
+        ("fence_sbd params devices=/dev/sdb", false),
+    ] {
+        let help = help_for_device("fence-disk-name-unstable", "stonith-enabled=false", device);
+        assert_eq!(
+            help.contains("before you enable fencing"),
+            comes_first,
+            "{help}"
+        );
+        assert!(!help.contains("editing `f`"), "{help}");
+    }
+}
+
+#[test]
+fn scsi_update_is_promised_only_where_it_works() {
+    for (release, pcs) in [
+        ("2.0.5", None),
+        ("2.1.2", Some("0.11.1")),
+        ("2.1.6", Some("0.11.6")),
+        ("2.1.7", None),
+        ("3.0.2", None),
+        ("3.0.3", Some("0.12.4")),
+        ("", None),
+    ] {
+        let mut text =
+            "primitive f stonith:fence_scsi params devices=/dev/sdb meta provides=unfencing\n"
+                .to_owned();
+        if !release.is_empty() {
+            text = format!("{text}property dc-version={release}\n");
+        }
+        let help = finding("fence-disk-name-unstable", "cib.crm", &text)
+            .unwrap()
+            .help
+            .unwrap();
+        let promised = help.split_once("update-scsi-devices` of pcs ");
+        assert_eq!(
+            promised.map(|(_, rest)| &rest[..6]),
+            pcs,
+            "{release}: {help}"
+        );
+        assert!(help.contains(RESTARTS), "{help}");
+    }
+}
+
+#[test]
 fn other_edits_restart_nothing() {
     let scsi = "fence_scsi params devices=/dev/sdb pcmk_host_list=\"a b\" meta provides=unfencing";
     for help in [
@@ -53,7 +103,6 @@ fn other_edits_restart_nothing() {
             "",
             "fence_xvm params pcmk_host_list=a",
         ),
-        help_for_device("fence-disk-name-unstable", "stonith-enabled=false", scsi),
         help_for_device(
             "unfencing-device-banned",
             "",

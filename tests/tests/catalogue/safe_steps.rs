@@ -293,3 +293,34 @@ fn changed_node_is_no_reload() {
     let help = help_for_copy(&corosync_conf("transport: knet", "two_node: 1"));
     assert!(!help.contains(STOP), "{help}");
 }
+
+#[test]
+fn renaming_to_ignore_needs_fencing_first() {
+    for (policy, is_first) in [("ignore", true), ("freeze", false)] {
+        let options = format!("stonith-enabled=false no_quorum_policy={policy}");
+        let help = helps("option-renamed", &options, &[]).remove(0);
+        assert_eq!(help.starts_with("first enable fencing"), is_first, "{help}");
+    }
+}
+
+#[test]
+fn lone_node_fences_only_with_startup_fencing() {
+    let conf = corosync_conf("", "two_node: 1\nwait_for_all: 0");
+    for (option, fences) in [
+        ("", true),
+        ("stonith-enabled=false", false),
+        ("startup-fencing=false", false),
+    ] {
+        let sources = [
+            SourceFile::new("cib.crm", format!("{CLUSTER} {option}\n")),
+            SourceFile::new("corosync.conf", &*conf),
+        ];
+        let report = Linter::new(Config::default()).report_only(&sources);
+        let mut findings = report.findings();
+        let message = &findings
+            .find(|it| it.rule.id == "wait-for-all-off")
+            .unwrap()
+            .message;
+        assert_eq!(message.ends_with("fences the other"), fences, "{message}");
+    }
+}

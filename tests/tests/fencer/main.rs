@@ -7,6 +7,7 @@ mod executors;
 mod levels;
 mod plugs;
 mod rules;
+mod slow_agent;
 mod targets;
 mod topology;
 

@@ -8,7 +8,7 @@ pub(in crate::cli) fn run(
     arguments: &ChecklistArguments,
     messages: &mut Messages,
 ) -> Result<String, Failure> {
-    let files = arguments.cluster.read(arguments.source.files())?;
+    let files = arguments.cluster.read(arguments.source.files(), messages)?;
     let context = files.context(None);
     let (spec, file) = arguments.source.read(&context)?;
     let list = checklist(&spec, &context)

@@ -27,7 +27,7 @@ pub(in crate::cli) fn run(
 ) -> Result<CommandOutput, Failure> {
     arguments.check_force()?;
     arguments.check_output()?;
-    let files = arguments.cluster.read(arguments.source.files())?;
+    let files = arguments.cluster.read(arguments.source.files(), messages)?;
     let given = files.context(arguments.pacemaker);
     // Only `--check` takes an export: a document that is written from it would lack the version and the status.
     let export = if arguments.check {

@@ -7,6 +7,7 @@ use std::io::{self, IsTerminal as _};
 use std::time::Duration;
 
 use cib_lint::probe::Check;
+use cib_lint::system::live_cib::LiveCib;
 use cib_lint::system::{cibadmin, identity, terminal};
 use cib_model::{Cluster, SourceFile};
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
@@ -142,7 +143,7 @@ fn read_cib(arguments: &ProbeArguments) -> Result<Option<SourceFile>, Failure> {
         return input::read_nonempty_file(path).map(Some);
     }
     match cibadmin::query() {
-        Ok(bytes) => input::decode_text("the running cluster", bytes).map(Some),
+        Ok(bytes) => input::decode_text(&LiveCib::from_environment().to_string(), bytes).map(Some),
         Err(_) => Ok(None),
     }
 }

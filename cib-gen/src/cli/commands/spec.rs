@@ -22,7 +22,7 @@ pub(in crate::cli) fn run(
         return spec_from_configuration(&input::read_nonempty_file(file)?, arguments, messages);
     }
 
-    let files = arguments.cluster.read(arguments.guests.files())?;
+    let files = arguments.cluster.read(arguments.guests.files(), messages)?;
     let context = files.context(arguments.pacemaker);
     let Some(mut spec) = arguments.guests.read(&arguments.words, &context)? else {
         return match context.base {

@@ -24,6 +24,7 @@ use crate::input::{Note, multiple_cibs_note};
 use crate::report::gate::Gate;
 use crate::report::not_checked::NotChecked;
 use crate::run::{Finished, Job, ReportOptions, Run, Scope};
+use crate::system::live_cib::LiveCib;
 
 pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     args.check_title_and_author()?;
@@ -88,7 +89,7 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
         files,
         predictions,
     } = run.finish(ReportOptions {
-        is_live,
+        live_name: is_live.then(|| LiveCib::from_environment().to_string()),
         is_tolerated: args.report.exit_zero,
         hides_infos: args.hide_infos,
         has_cluster_table: has_cluster_table(&args, stream, &jobs),

@@ -20,6 +20,7 @@ use crate::compare::{self, CompareError, DiffGate, DiffReport};
 use crate::linter::Linter;
 use crate::report::not_checked::lines;
 use crate::system::cibadmin;
+use crate::system::live_cib::LiveCib;
 use crate::text::phrases::count;
 
 pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
@@ -43,7 +44,11 @@ pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
 
     if old.filtered_cib.is_some() {
         let [reason, help] = cibadmin::FILTERED_REPLY;
-        return Err(format!("cannot compare with the running cluster: {reason}; {help}").into());
+        return Err(format!(
+            "cannot compare with {}: {reason}; {help}",
+            LiveCib::from_environment()
+        )
+        .into());
     }
 
     let not_checked = [old.not_checked(), new.not_checked()].concat();

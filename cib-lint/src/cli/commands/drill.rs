@@ -11,6 +11,7 @@ use crate::cli::parallel;
 use crate::drill::failures::{Limit, Verdict};
 use crate::drill::result_line::result_line;
 use crate::drill::{self, DrillGate, DrillReport, Placements};
+use crate::report::not_checked::unjudged;
 use crate::report::outcome::Outcome;
 use crate::system::terminal::wrap;
 use crate::text::phrases::list;
@@ -116,9 +117,16 @@ pub(in crate::cli) fn run(args: &DrillArgs, color: Color) -> CommandResult {
         return Err(plain(&message).into());
     }
 
-    report::run_with_settings(&args.cluster, |project, not_checked, scope| {
+    report::run_with_settings(&args.cluster, |project, mut not_checked, scope| {
         report::print_assumptions(&not_checked);
         let cluster = project.cluster;
+        // Without node states, the drill begins with a cold start of all nodes.
+        if cluster.node_statuses().is_empty()
+            && let Some(entry) = unjudged::lost_quorum(project.source.name(), cluster)
+        {
+            output::print_message(&entry);
+            not_checked.push(entry);
+        }
         let now = args.cluster.settings.now;
         let has_json = args
             .report

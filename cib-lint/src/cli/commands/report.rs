@@ -17,6 +17,7 @@ use crate::linter::project::{LoadError, Project, unreadable_parts};
 use crate::render::TerminalOptions;
 use crate::report::not_checked::{Cause, NotChecked, Topic, lines};
 use crate::report::outcome::Outcome;
+use crate::system::live_cib::LiveCib;
 
 /// Loads the cluster with its settings, and calls `report`, which prints a report and returns whether it shows a problem.
 /// `report` also gets the record of what was not checked.
@@ -65,6 +66,9 @@ pub(super) fn load<T>(
     let scope = SettingsScope::for_report(&args.settings, path.as_deref(), sources.iter())?;
     let config = Config {
         is_live: args.live,
+        other_cib: LiveCib::from_environment()
+            .other_name()
+            .filter(|_| args.live),
         filtered_cib,
         ..scope.linter.config().clone()
     };

@@ -15,28 +15,47 @@ use crate::linter::Config;
 use crate::linter::config::system_time;
 use crate::render::{self, TerminalOptions};
 use crate::report::not_checked::{Cause, NotChecked};
-use crate::status::{self, StatusOptions, StatusReport, Verdict};
-use crate::system::{crash, identity};
+use crate::status::{self, NoReport, StatusError, StatusOptions, StatusReport, Verdict};
+use crate::system::live_cib::LiveCib;
+use crate::system::{crash, live_cib};
+use crate::text::phrases::with_other_cib;
+
+/// The report. The inner error is the first note about an unreadable input, which has been printed.
+type Diagnosis = CommandResult<Result<StatusReport, String>>;
 
 /// Runs `cib-lint status`. Anything that should run, but does not, gives exit status 1, except in the formats for
 /// monitoring.
 pub(in crate::cli) fn run(mut args: StatusArgs, color: Color) -> CommandResult {
     if args.format == StatusFormat::Nagios {
-        crash::set_monitoring(|error| {
-            let _ = status::nagios(Err(error), &mut std::io::stdout());
+        crash::set_monitoring(|reason| {
+            let missing = NoReport {
+                reason,
+                is_outage: false,
+            };
+            let _ = status::nagios(Err(missing), &mut std::io::stdout());
             Verdict::Unknown as u8
         });
     }
 
     let resource = take_resource(&mut args.cluster, args.history);
-    let diagnosis = diagnose(&args, resource);
+    let mut diagnosis = diagnose(&args, resource);
+    if args.cluster.live {
+        diagnosis = name_live_cib(diagnosis);
+    }
     let reason = match &diagnosis {
         Ok(Err(unread)) => unread.clone(),
         Ok(Ok(_)) => String::new(),
         Err(error) => error.to_string(),
     };
     let report = diagnosis.as_ref().ok().and_then(|it| it.as_ref().ok());
-    let result = report.ok_or(&*reason);
+    let error = diagnosis
+        .as_ref()
+        .err()
+        .and_then(|error| error.downcast_ref());
+    let result = report.ok_or(NoReport {
+        reason: &reason,
+        is_outage: matches!(error, Some(StatusError::NoQuorum)),
+    });
     let written = write(&args, result, color);
     if args.format == StatusFormat::Nagios {
         let verdict = written.inspect_err(|error| output::print_message(error));
@@ -54,18 +73,14 @@ pub(in crate::cli) fn run(mut args: StatusArgs, color: Color) -> CommandResult {
     })
 }
 
-/// Builds the report. The inner error is the first note about an unreadable input, which has been printed.
-fn diagnose(
-    args: &StatusArgs,
-    resource: Option<String>,
-) -> CommandResult<Result<StatusReport, String>> {
+fn diagnose(args: &StatusArgs, resource: Option<String>) -> Diagnosis {
     let ClusterArgs {
         paths,
         settings,
         live,
     } = &args.cluster;
     let read_logs = |scanner: &mut _| {
-        let local = if *live && !identity::has_other_cib() {
+        let local = if *live && !live_cib::is_other() {
             logs::local()
         } else {
             Vec::new()
@@ -159,6 +174,23 @@ fn diagnose(
     Ok(Ok(report))
 }
 
+/// Makes the result of `--live` say what was read. Its own advice for a missing status is to use that flag.
+fn name_live_cib(diagnosis: Diagnosis) -> Diagnosis {
+    let other_cib = LiveCib::from_environment().other_name();
+    match diagnosis {
+        Ok(Ok(mut report)) => {
+            report.summary = with_other_cib(report.summary, other_cib.as_deref());
+            Ok(Ok(report))
+        }
+        Err(error) if matches!(error.downcast_ref(), Some(StatusError::NoStatus(_))) => {
+            Err(other_cib
+                .map_or(StatusError::Starting, StatusError::OtherCibWithoutStatus)
+                .into())
+        }
+        other => other,
+    }
+}
+
 fn settings_path(args: &ClusterArgs) -> Option<PathBuf> {
     let origin = args.paths.iter().find(|it| *it != Path::new("-"));
     settings::find(
@@ -169,7 +201,7 @@ fn settings_path(args: &ClusterArgs) -> Option<PathBuf> {
 
 fn write(
     args: &StatusArgs,
-    report: Result<&StatusReport, &str>,
+    report: Result<&StatusReport, NoReport<'_>>,
     color: Color,
 ) -> CommandResult<()> {
     let render = |format, look: TerminalOptions, out: &mut dyn Write| match (format, report) {

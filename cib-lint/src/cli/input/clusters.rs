@@ -125,6 +125,7 @@ pub(in crate::cli) fn read_paths(
             _ => this_node::NodeFiles::default(),
         };
         parts.push(InputItem::from_result(&Input::Live.name(), cib));
+        parts.extend(Input::other_cib_note().map(InputItem::Note));
         parts.extend(node.files.into_iter().map(InputItem::File));
         parts.extend(node.notes.into_iter().map(InputItem::Note));
     }

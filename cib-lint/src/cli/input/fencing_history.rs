@@ -11,7 +11,7 @@ use crate::cli::CommandResult;
 use crate::input::{self, Note};
 use crate::linter::config::FencerAnswer;
 use crate::report::not_checked::{Cause, NotChecked, Topic};
-use crate::system::identity;
+use crate::system::live_cib;
 use crate::system::process;
 use crate::text::sanitize::plain;
 
@@ -30,7 +30,7 @@ pub(in crate::cli) fn from_file(path: &Path) -> CommandResult<FencingHistory> {
 
 /// Queries the fencer of this machine, unless cibadmin reads another CIB. The error is the reason for a failure.
 pub(in crate::cli) fn from_cluster() -> Option<Result<FencingHistory, String>> {
-    (!identity::has_other_cib()).then(|| {
+    (!live_cib::is_other()).then(|| {
         let answer = process::run("stonith_admin", ARGUMENTS, TIMEOUT);
         let answer = answer.map_err(|error| format!("cannot be run: {error}"))?;
         let answer = answer.ok_or("did not answer in time")?;

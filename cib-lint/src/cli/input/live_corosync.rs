@@ -8,7 +8,7 @@ use cib_model::{Cluster, SourceFile, parse};
 use crate::input;
 use crate::report::not_checked::{Cause, NotChecked, Topic};
 use crate::system::corosync::Corosync;
-use crate::system::identity;
+use crate::system::live_cib;
 use crate::text::sanitize::plain;
 
 const PATH: &str = "etc/corosync/corosync.conf";
@@ -28,7 +28,7 @@ pub struct LiveCorosync {
 impl LiveCorosync {
     /// Asks this machine about the cluster with this CIB. `named` is the `corosync.conf` that the user has named.
     pub fn read(cib: &SourceFile, named: Option<&SourceFile>) -> Self {
-        if identity::has_other_cib() {
+        if live_cib::is_other() {
             return Self::default();
         }
         Self::read_below(Path::new("/"), cib, named, Corosync::ask())

@@ -8,7 +8,7 @@ use super::archive::Archive;
 use super::{Input, Inputs, record};
 use crate::input::Note;
 use crate::status::history::series::SavedCib;
-use crate::system::{cibadmin, identity};
+use crate::system::{cibadmin, live_cib};
 
 /// Returns the name and content of each scheduler input and CIB, and the notes on what could not be read.
 pub(in crate::cli) fn read(
@@ -20,11 +20,12 @@ pub(in crate::cli) fn read(
 
     let mut files = Vec::new();
     let mut inputs = Inputs::default();
-    let local = (is_live && !identity::has_other_cib())
-        .then(|| PathBuf::from("/var/lib/pacemaker/pengine"));
+    let local =
+        (is_live && !live_cib::is_other()).then(|| PathBuf::from("/var/lib/pacemaker/pengine"));
     match is_live.then(|| Input::Live.bytes()) {
         Some(Ok(bytes)) => {
             let name = Input::Live.name();
+            inputs.notes.extend(Input::other_cib_note());
             if cibadmin::may_be_filtered(&SourceFile::new(&*name, String::from_utf8_lossy(&bytes)))
             {
                 inputs.filtered_cib = Some(name.clone());

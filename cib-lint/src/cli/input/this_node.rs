@@ -11,7 +11,7 @@ use cib_model::{Cluster, SourceFile, parse};
 use super::live_corosync::LiveCorosync;
 use super::{Input, InputFile};
 use crate::input::{self, Note, host};
-use crate::system::{identity, process};
+use crate::system::{identity, live_cib, process};
 use crate::text::sanitize::plain;
 
 const UNIT_FOLDERS: [&str; 2] = ["etc/systemd/system", "usr/lib/systemd/system"];
@@ -33,7 +33,7 @@ pub(super) struct NodeFiles {
 
 /// Returns the name of this machine in its cluster.
 pub(in crate::cli) fn name() -> Option<String> {
-    if identity::has_other_cib() {
+    if live_cib::is_other() {
         return None;
     }
     identity::node_name()
@@ -47,7 +47,7 @@ pub(in crate::cli) fn may_read(path: &Path) -> bool {
 
 /// Reads the files that concern the cluster with this CIB. Nothing is read unless this machine is one of its nodes.
 pub(super) fn read(cib: &SourceFile) -> NodeFiles {
-    if identity::has_other_cib() {
+    if live_cib::is_other() {
         return NodeFiles::default();
     }
     read_below(

@@ -9,7 +9,7 @@ use cib_model::cluster::{FenceDevice, OnOwnTarget, Targets};
 use cib_model::corosync::CorosyncConf;
 use cib_model::input::Companions;
 use cib_model::internal::{
-    Quorum, fencing_members, has_diskless_sbd, has_one_machine, with_priorities,
+    Quorum, RebootCommand, fencing_members, has_diskless_sbd, has_one_machine, with_priorities,
 };
 use cib_model::value::{Scalar as _, Score};
 use cib_rules::internal::{CoreCheck, Skip, traits};
@@ -118,7 +118,8 @@ fn fencing(cluster: &Cluster<'_>, votes: &Quorum<'_, '_>, nodes: &NodeSummary) -
         return CoreOutcome::about_nodes(Reason::Disputed, nodes.disputed.clone());
     }
     if !nodes.failed_earlier.is_empty() {
-        return CoreOutcome::about_nodes(Reason::FailedEarlier, nodes.failed_earlier.clone());
+        let reason = Reason::FailedEarlier(RebootCommand::of(cluster));
+        return CoreOutcome::about_nodes(reason, nodes.failed_earlier.clone());
     }
     if cluster.fencing_enabled().is_none() && !cluster.knows_options() {
         return Reason::Excerpt.into();

@@ -14,7 +14,9 @@ mod findings;
 mod judge;
 mod scopes;
 
+use cib_model::Cluster;
 use cib_model::cluster::{FencingVerdict, NodeFencing, NodeKind};
+use cib_model::internal::RebootCommand;
 use cib_model::secrets::Secrets;
 use cib_rules::internal::{earlier_failure_advice, ids, retest_advice};
 use serde::{Deserialize, Serialize};
@@ -144,14 +146,15 @@ impl NodeVerdict {
 
     /// Returns the next steps after an attempt to fence the node has failed. A probe shows no power-off, so it saves only
     /// the first.
-    pub(crate) fn advice_after_failure(&self) -> String {
+    pub(crate) fn advice_after_failure(&self, cluster: &Cluster<'_>) -> String {
+        let reboot = RebootCommand::of(cluster);
         if self.has_passed_probe {
             format!(
                 "its devices pass the probe now: {}",
-                retest_advice(&self.node)
+                retest_advice(reboot, &self.node)
             )
         } else {
-            earlier_failure_advice(&self.node)
+            earlier_failure_advice(reboot, &self.node)
         }
     }
 

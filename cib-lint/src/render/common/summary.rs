@@ -122,10 +122,9 @@ fn files(report: &Report) -> String {
 
 /// Returns what was checked: the files or the running cluster, and with `--target` both ends of the upgrade.
 pub(crate) fn scope(review: &Review) -> String {
-    let files = if review.is_live && review.clusters.len() == 1 {
-        "the running cluster".to_owned()
-    } else {
-        files(&review.report)
+    let files = match &review.live_name {
+        Some(name) if review.clusters.len() == 1 => name.clone(),
+        _ => files(&review.report),
     };
     if review.upgrades.is_empty() {
         return files;

@@ -55,7 +55,11 @@ pub(crate) fn maintenance(file: &str, cluster: &Cluster<'_>) -> Option<NotChecke
 
 /// Returns an entry for verdicts that apply only after the cluster has regained quorum.
 pub(crate) fn lost_quorum(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
-    let message = "the status section, in which the cluster has no quorum";
+    let message = if cluster.node_statuses().is_empty() {
+        "the present state, in which corosync has no quorum"
+    } else {
+        "the status section, in which the cluster has no quorum"
+    };
     let help = "see why with `cib-lint status`";
     lacks_quorum(cluster)
         .then(|| entry(file, cluster, Cause::Status, message.to_owned(), help).about(Topic::Quorum))

@@ -246,3 +246,37 @@ fn fenced_node_that_stays_away_may_be_cut_off() {
         assert_eq!(report.contains(DOUBT), is_doubted, "{report}");
     }
 }
+
+#[test]
+fn retry_has_the_timeout_of_the_cluster() {
+    for (timeout, retry, in_pcs) in [
+        (
+            "210s",
+            "stonith_admin --reboot n2 --timeout 210",
+            "stonith_admin --reboot n2 --timeout 210",
+        ),
+        ("2min", "stonith_admin --reboot n2", "pcs stonith fence n2"),
+    ] {
+        let option = format!(
+            r#"<nvpair id="limit" name="stonith-timeout" value="{timeout}"/></cluster_property_set>"#
+        );
+        let with_option = |cib: String| cib.replace("</cluster_property_set>", &option);
+        let waiting = cluster(&with_option(lost()), &[FAILED]);
+        let tested = cluster(&with_option(online()), &[FAILED_TEST]);
+        for (sandbox, command) in [(&waiting, "check"), (&tested, "check"), (&tested, "status")] {
+            let report = json(sandbox, command).to_string();
+            assert!(
+                report.contains(&format!("`{retry}`")),
+                "{command}: {report}"
+            );
+        }
+        for sandbox in [&waiting, &tested] {
+            let report = run_live(sandbox, &["fencing"], &[]).stdout;
+            let words = Vec::from_iter(report.split_whitespace()).join(" ");
+            assert!(words.contains(&format!("`{retry}`")), "{report}");
+        }
+
+        let status = run_live(&waiting, &["status", "--commands=pcs"], &[]).stdout;
+        assert!(status.contains(&format!("{in_pcs}\n")), "{status}");
+    }
+}

@@ -1,6 +1,7 @@
 //! Generates the commands that act on a running cluster, rather than on its configuration.
 
 use super::{Commands, pcs};
+use crate::cluster::fencing::reboot_command::RebootCommand;
 use crate::text::Language::{Crm, Pcs, Xml};
 use crate::text::shell_word;
 
@@ -46,8 +47,12 @@ impl Commands<'_, '_> {
                 let attribute = shell_word(attribute);
                 format!("crm_attribute --node {name} --name {attribute} --delete --lifetime reboot")
             }
-            (Action::Fence, Xml | Crm) => format!("stonith_admin --reboot {name}"),
-            (Action::Fence, Pcs) => format!("pcs stonith fence {name}"),
+            (Action::Fence, language) => match RebootCommand::of(self.cluster) {
+                reboot if language == Pcs && !reboot.needs_timeout() => {
+                    format!("pcs stonith fence {name}")
+                }
+                reboot => reboot.for_node(&name),
+            },
             (Action::ConfirmFenced, Xml) => format!("stonith_admin --confirm {name}"),
             (Action::ConfirmFenced, Crm) => format!("crm node clearstate {name}"),
             (Action::ConfirmFenced, Pcs) => format!("pcs stonith confirm {name}"),

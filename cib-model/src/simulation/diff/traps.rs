@@ -2,6 +2,7 @@
 
 use super::causes::is_in_digest;
 use super::{ActionKind, Change, ChangeKind, Effects, ObjectKind};
+use crate::cluster::fencing::scsi_update::describe_scsi_update;
 use crate::cluster::management::{Management, ManagementSwitch, management};
 use crate::cluster::quorum::cannot_join;
 use crate::cluster::{Cluster, NodeKind, ResolvedPrimitive};
@@ -260,7 +261,10 @@ fn of_primitive(
         (
             TrapKind::UnfencingDevice,
             format!("`{id}` provides unfencing: changing it unfences nodes again, and restarts the resources on them"),
-            "plan an outage; to change only the disks of `fence_scsi` or `fence_mpath`, use `pcs stonith update-scsi-devices`".to_owned(),
+            match describe_scsi_update(old) {
+                Some(command) => format!("plan an outage; to change only the disks of `fence_scsi` or `fence_mpath`, use {command}"),
+                None => "plan an outage".to_owned(),
+            },
         )
     })
 }

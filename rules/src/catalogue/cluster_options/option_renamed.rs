@@ -93,7 +93,8 @@ fn report_underscores(cx: &mut Context<'_>) {
     }
 
     let pairs = cluster.cib.property_sets().flat_map(|set| &set.pairs);
-    for name in pairs.filter_map(|pair| pair.name.as_ref()) {
+    for pair in pairs {
+        let Some(name) = &pair.name else { continue };
         let new = name.as_str().replace('_', "-");
         if facts::retired_option(name.as_str(), "").is_some_and(|old| old.to == Some(&new)) {
             let message = format!(
@@ -102,7 +103,8 @@ fn report_underscores(cx: &mut Context<'_>) {
             );
             let subject = Subject::new("option", name.as_str());
             let finding = Finding::new(subject, name.span(), message).severity(Severity::Warning);
-            cx.report(finding.help(format!("rename the option to `{new}`")));
+            let finding = finding.help(format!("rename the option to `{new}`"));
+            cx.report(finding.needs_fencing_if(ignores_quorum(pair, &new)));
         }
     }
 }
@@ -147,7 +149,19 @@ fn finding(cx: &Context<'_>, option: &RetiredOption<'_>, new: &str) -> Finding {
         let mut values = timeouts.chain.values.iter();
         values.any(|it| it.name == name && timeouts.value(&name, least) > it.value)
     };
-    add_help_and_fix(cx, option, new, finding).after_first_step(must_be_raised)
+    let is_unread = matches!(option.fate, UpgradeEffect::Unread(_));
+    add_help_and_fix(cx, option, new, finding)
+        .after_first_step(must_be_raised)
+        .needs_fencing_if(is_unread && ignores_quorum(option.pair, new))
+}
+
+/// Returns whether the pair would let a partition without quorum continue under its new name.
+fn ignores_quorum(pair: &NvPair<'_>, new: &str) -> bool {
+    new == "no-quorum-policy"
+        && pair
+            .value
+            .as_ref()
+            .is_some_and(|value| value.as_str() == "ignore")
 }
 
 /// Returns the pair with the new name, if it follows the old name in the same set.

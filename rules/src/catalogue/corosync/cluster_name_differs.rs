@@ -13,8 +13,8 @@ pub(crate) const RULE: Rule = Rule {
     why: "Pacemaker takes the name from corosync.conf only if `cluster-name` is not set in the \
           CIB. With two names, alerts, rules and agents use one, while the quorum device and file \
           systems such as GFS2 use the other. Or the two files belong to different clusters.",
-    remedy: "Set `cluster-name` in the CIB to the name in corosync.conf. That needs no restart, while a new name in \
-          corosync.conf needs a stop of the whole cluster.",
+    remedy: "Set `cluster-name` in the CIB to the name in corosync.conf. That affects only rules with `#cluster-name` or \
+          `#site-name`, while a new name in corosync.conf needs a stop of the whole cluster.",
     references: &[references::COROSYNC_CONF, references::CLUSTER_OPTIONS],
     bad: &[Example::with_files(
         "Different names",
@@ -78,7 +78,7 @@ fn check(cx: &mut Context<'_>) {
         Finding::for_option(&setting, message)
             .related_in(conf.file, entry.value_span, "the name in corosync.conf")
             .help(format!(
-                "if both files are from one cluster, set `cluster-name` in the CIB to {} with `crm_attribute`, which needs no restart",
+                "if both files are from one cluster, set `cluster-name` in the CIB to {} with `crm_attribute`, which needs no restart of the cluster",
                 quote_value(entry.value)
             )),
     );

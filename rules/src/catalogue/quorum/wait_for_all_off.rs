@@ -59,7 +59,16 @@ fn check(cx: &mut Context<'_>) {
         if entry.number() != Some(0) || !(conf.is_two_node() || gets_two_node(cx, conf)) {
             continue;
         }
-        let message = "`wait_for_all` is off: a node that starts alone immediately gets quorum and fences the other";
+        let consequence = if cx.cluster.fencing_enabled() == Some(false)
+            || cx.cluster.switched_off("startup-fencing").is_some()
+        {
+            "starts the services, even if the other node runs them"
+        } else {
+            "fences the other"
+        };
+        let message = format!(
+            "`wait_for_all` is off: a node that starts alone immediately gets quorum and {consequence}"
+        );
         let mut finding = Finding::for_corosync_value(conf, entry, message)
             .help("remove `wait_for_all` so that `two_node` turns it on automatically");
         if let Some(two_node) = conf.value("quorum.two_node") {

@@ -21,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           if an attempt has failed since its loss, even during a retry.",
     remedy: "Without quorum, first check its console and the network: it may still be running the \
              services. Otherwise, find the cause with `cib-lint fencing --live --probe`, fix it, and \
-             retry with `stonith_admin --reboot NODE`. That restarts an online node, so put it in standby \
+             retry with `stonith_admin --reboot NODE`, and `--timeout` if `stonith-timeout` is above 120 seconds. That restarts an online node, so put it in standby \
              first. Run `stonith_admin --confirm NODE` only if you have found the node off.",
     references: &[references::FENCING, references::NODES],
     bad: &[Example::new(

@@ -51,9 +51,6 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let Some(quorum) = &cluster.cib.have_quorum else {
-        return;
-    };
     if !lacks_quorum(cluster) {
         return;
     }
@@ -71,5 +68,12 @@ fn check(cx: &mut Context<'_>) {
     };
     let message =
         format!("the cluster has no quorum{cause}: it fences no node and starts no resource");
-    cx.report(Finding::new(Subject::new("cluster", ""), quorum.span(), message).help(help));
+    // If only corosync shows the loss, the attribute is out of date.
+    let quorum = cluster
+        .cib
+        .have_quorum
+        .as_ref()
+        .filter(|quorum| quorum.get() == Ok(false));
+    let span = quorum.map_or(cluster.root_tag, |quorum| quorum.span());
+    cx.report(Finding::new(Subject::new("cluster", ""), span, message).help(help));
 }

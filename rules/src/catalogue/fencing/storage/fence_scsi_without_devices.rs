@@ -12,8 +12,7 @@ pub(crate) const RULE: Rule = Rule {
     since: "0.1.0",
     summary: "A `fence_scsi` device does not list its disks",
     why: "Without `devices`, the agent uses the disks of volume groups that clvmd manages. LVM 2.03 and later \
-          have no clvmd: the agent finds no disk, and the device does not start. If `devices` is set, pcs can \
-          also add disks without restarting all resources.",
+          have no clvmd: the agent finds no disk, and the device does not start.",
     remedy: "List the shared disks, with paths that are the same on all nodes: \
           `devices=\"/dev/disk/by-id/wwn-...\"`.",
     references: &[references::FENCING],
