@@ -92,6 +92,18 @@ fn passes_before_and_after_the_first_merge() {
 }
 
 #[test]
+fn names_a_key_file_that_this_node_lacks() {
+    let refused = ("virsh", "echo 'Permission denied (publickey)' >&2; exit 1");
+    let with_key = |key| probe(&SPEC.replace("/k'", &format!("{key}'")), BASE, &[refused]);
+    assert_result(
+        &with_key("/no/key"),
+        1,
+        "key file `/no/key` does not exist on this node",
+    );
+    assert_result(&with_key("/bin/sh"), 1, "without a password is refused");
+}
+
+#[test]
 fn fails_if_the_agent_reports_a_running_domain_as_off() {
     let spec = format!("{WITH_VIRSH}{SPEC}");
     let off = ("fence_virsh", "echo 'Status: OFF'; exit 2");

@@ -52,6 +52,8 @@ pub struct Check {
     pub(super) alias: String,
     /// A parameter whose value is not known.
     pub(super) undecided: Option<String>,
+    /// The [key file](Self::key_file), if this node is known to lack it.
+    pub(super) missing_key: Option<String>,
     /// The time limit for each command.
     pub limit: Duration,
     host_argument: Option<String>,
@@ -118,6 +120,7 @@ impl Check {
             listing: host_check(device, value("pcmk_host_check")),
             alias,
             undecided: undecided.map(|setting| setting.name.to_owned()),
+            missing_key: None,
             limit: time_limit(cluster, device),
             host_argument: value("pcmk_host_argument").map(str::to_owned),
             version: cluster.version,
@@ -181,6 +184,17 @@ impl Check {
             let found = self.parameters.iter().find(|(own, _)| own == name);
             found.map(|(_, value)| value.as_str())
         })
+    }
+
+    /// Returns the path of the private key with which the device logs in over SSH, if it names one.
+    #[cfg(feature = "cli")]
+    pub(super) fn key_file(&self) -> Option<String> {
+        if let Some(path) = self.parameter(&["identity_file", "identity-file"]) {
+            return Some(path.to_owned());
+        }
+        let uri = LibvirtUri::parse(self.libvirt_uri.as_deref()?).ok()?;
+        let path = uri.effective_parameter("keyfile")?.value.decoded();
+        Some(path.into_owned())
     }
 
     /// Returns the parameters that do not select the machine.

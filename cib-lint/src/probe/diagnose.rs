@@ -39,6 +39,15 @@ const AVOID_DNS: &str =
     "add the host to /etc/hosts, or use its IP address: fencing must not depend on a name server";
 const NOTHING_LISTENS: &str = "nothing listens on this port";
 
+/// The [`KNOWN_ERRORS`] that a missing key file causes. ssh skips such a file, and the login then fails.
+const FAILED_LOGINS: [&str; 5] = [
+    "Permission denied",
+    "authentication failed",
+    "client socket is closed",
+    "Unable to connect/login",
+    "Identity file",
+];
+
 /// The known error messages. The first match wins.
 const KNOWN_ERRORS: &[KnownError] = &[
     KnownError {
@@ -285,7 +294,7 @@ fn explain_reply(check: &Check, query: Query, reply: &Reply) -> Obstacle {
             let known = if is_virsh {
                 explain_connection(check, reply, &subject)
             } else {
-                explain_known_error(reply, &subject)
+                explain_known_error(check, reply, &subject)
             };
             known.unwrap_or_else(|| {
                 explain_unknown_failure(check, &subject, *code, &format!("{stdout}\n{stderr}"))
@@ -298,7 +307,7 @@ fn explain_reply(check: &Check, query: Query, reply: &Reply) -> Obstacle {
 pub(super) fn explain_connection(check: &Check, reply: &Reply, subject: &str) -> Option<Obstacle> {
     // A stale socket of libvirt also refuses connections.
     if !reply.contains(REFUSED) || reply.contains(LIBVIRT_IS_DOWN) {
-        return explain_known_error(reply, subject);
+        return explain_known_error(check, reply, subject);
     }
 
     let parsed = LibvirtUri::parse(check.libvirt_uri.as_deref().unwrap_or_default()).ok();
@@ -317,10 +326,18 @@ pub(super) fn explain_connection(check: &Check, reply: &Reply, subject: &str) ->
     Some(Obstacle::failure(message, help))
 }
 
-fn explain_known_error(reply: &Reply, subject: &str) -> Option<Obstacle> {
+fn explain_known_error(check: &Check, reply: &Reply, subject: &str) -> Option<Obstacle> {
     let known = KNOWN_ERRORS
         .iter()
         .find(|known| reply.contains(known.words))?;
+    if let Some(path) = &check.missing_key
+        && FAILED_LOGINS.contains(&known.words)
+    {
+        return Some(Obstacle::failure(
+            format!("key file {} does not exist on this node", check.quote(path)),
+            "create the key on this node and authorize it on the host, or correct the path",
+        ));
+    }
     let message = format!("{} ({subject})", known.says);
     Some(Obstacle::failure(message, known.help))
 }

@@ -61,6 +61,7 @@ pub(crate) fn run_within(
         for &(at, check) in group {
             let mut check = check.clone();
             check.add_secrets(&runner.environment);
+            check.missing_key = check.key_file().filter(|path| fencer::lacks_file(path));
 
             let mut ask = |query, command: &Command| Some(endpoint.ask(&check, query, command));
             results.push((at, doubt_without_root(examine(&check, &mut ask))));

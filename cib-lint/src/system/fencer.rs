@@ -36,6 +36,12 @@ pub(crate) fn environment() -> Vec<(String, String)> {
     variables
 }
 
+/// Returns whether an agent certainly does not find this file. A relative path depends on its working directory.
+pub(crate) fn lacks_file(path: &str) -> bool {
+    let path = Path::new(path);
+    path.is_absolute() && matches!(path.try_exists(), Ok(false))
+}
+
 fn running_environment() -> Option<Vec<(String, String)>> {
     let mut processes = fs::read_dir("/proc")
         .ok()?

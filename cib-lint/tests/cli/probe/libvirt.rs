@@ -37,6 +37,8 @@ fn virsh(id: &str, ip: &str, login: (&str, &str)) -> String {
 }
 
 const KEY: (&str, &str) = ("identity_file", "/etc/cluster/fence.key");
+/// Stands for a key that this node has. No stand-in reads it.
+const EXISTING_FILE: &str = "/bin/sh";
 
 #[test]
 fn believes_the_agent_instead_of_virsh() {
@@ -97,11 +99,65 @@ fn virsh_tells_why_the_agent_fails() {
             "`authorized_keys`",
         ),
     ] {
-        let node = Node::new(&virsh("f", "192.0.2.1", KEY))
+        let node = Node::new(&virsh("f", "192.0.2.1", ("identity_file", EXISTING_FILE)))
             .answers("fence_virsh", &format!("echo '{agent}' >&2; exit 1"))
             .answers("virsh", &format!("echo '{virsh_says}' >&2; exit 1"));
         assert_failed(&node.probe().1, cause, help);
     }
+}
+
+/// Probes both agents that log in with this key, while `virsh` fails with this message.
+fn probe_with_key(key: &str, virsh_says: &str) -> [Value; 2] {
+    let in_uri = format!("/system?keyfile={}", key.replace('s', "%73"));
+    let devices = [
+        external("f", "node2").replace("/system", &in_uri),
+        virsh("f", "192.0.2.1", ("identity_file", key)),
+    ];
+    devices.map(|device| {
+        let node = Node::new(&device)
+            .answers("fence_virsh", "echo 'Unable to connect/login' >&2; exit 1")
+            .answers("virsh", &format!("echo '{virsh_says}' >&2; exit 1"));
+        node.probe().1
+    })
+}
+
+#[test]
+fn refused_login_names_a_missing_key_file() {
+    for virsh_says in [
+        "Permission denied (publickey)",
+        "authentication failed: Unable to open private key file",
+        "client socket is closed",
+    ] {
+        for probed in probe_with_key("/no/such/key", virsh_says) {
+            let cause = "key file `/no/such/key` does not exist on this node";
+            assert_failed(&probed, cause, "create the key");
+        }
+    }
+}
+
+#[test]
+fn other_failures_do_not_blame_the_key_file() {
+    for (key, virsh_says, cause, help) in [
+        (
+            EXISTING_FILE,
+            "Permission denied (publickey)",
+            "is refused",
+            "`authorized_keys`",
+        ),
+        (
+            "/no/such/key",
+            "No route to host",
+            "cannot reach",
+            "network",
+        ),
+    ] {
+        for probed in probe_with_key(key, virsh_says) {
+            assert_failed(&probed, cause, help);
+        }
+    }
+    // The fencer has another working directory.
+    let [external, _] = probe_with_key("relative", "Permission denied (publickey)");
+    assert_failed(&external, "is refused", "`authorized_keys`");
 }
 
 #[test]
