@@ -25,6 +25,7 @@ pub(crate) use options::timeout::OPTION as FENCING_TIMEOUT;
 pub(crate) use options::{contains, existing_option_setting as option_setting};
 pub use topology::Level;
 use topology::Topology;
+use topology::copies::lacks_original;
 
 use crate::base::Base;
 use crate::base::ids::Ids;
@@ -236,6 +237,10 @@ fn note_base(
     existing::foreign::note_foreign_devices(cluster, devices, topology, &stale, notes);
 
     let mut left = existing::stale::stale_levels(spec, cluster, devices);
+    if !spec.prune {
+        let levels = cluster.cib.fencing_levels();
+        left.extend(levels.filter(|level| lacks_original(level, spec, cluster)));
+    }
     let planned = topology.levels;
     left.retain(|level| !planned.iter().any(|own| own.id == level.id()));
     notes.extend(devices::watchdog::note_leftover_timeout(&left, cluster));

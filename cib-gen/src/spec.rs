@@ -13,7 +13,7 @@ mod sbd;
 pub(crate) mod ssh_options;
 pub(crate) mod time;
 
-use std::collections::HashSet;
+use std::collections::{BTreeMap, HashSet};
 
 pub use builder::{GuestBuilder, SpecBuilder};
 use cib_model::Span;
@@ -37,6 +37,9 @@ use crate::agent::Agent;
 use crate::diagnostic::error::{Error, Problem};
 use crate::diagnostic::note::Note;
 
+/// The ids of the fencing levels that the copies of a guest follow, by its node name in lower case.
+pub(crate) type LevelOriginals = BTreeMap<String, Vec<String>>;
+
 /// A validated specification of the guests to fence. In a two-node cluster, the first guest survives a split, unless
 /// the cluster already has another survivor.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -47,6 +50,8 @@ pub struct Spec {
     /// The fixed delay, if the specification states one.
     pub(crate) delay: Option<String>,
     pub(crate) cluster_delay: ClusterDelay,
+    /// Comes from the base before pruning, which can remove the last copy of a guest.
+    pub(crate) level_originals: LevelOriginals,
     pub(crate) no_quorum_policy: Option<Policy>,
     /// The `pcmk_delay_max` for every device, as an alternative to protecting one guest.
     pub(crate) delay_max: Option<String>,
@@ -255,6 +260,7 @@ impl Spec {
             index: GuestIndex::default(),
             delay: None,
             cluster_delay: ClusterDelay::None,
+            level_originals: LevelOriginals::new(),
             no_quorum_policy: None,
             delay_max: None,
             priority_delay: None,

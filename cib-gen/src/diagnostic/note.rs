@@ -429,6 +429,14 @@ pub enum Note {
         /// The commands that remove it. Empty if more than location constraints depend on it.
         commands: Vec<String>,
     },
+    /// A guest's copy of a fencing level gets the devices that its original has now.
+    #[non_exhaustive]
+    CopyUpdated {
+        /// The id of the copy.
+        copy: String,
+        /// The id of the original level.
+        level: String,
+    },
 }
 
 impl Note {
@@ -574,6 +582,7 @@ impl Note {
             Self::Secret { agent, host, parameter } => readable_secret_message(agent, host, parameter),
             Self::LevelOfOthers { node, level } => format!("`{node}` keeps fencing level `{level}` unchanged"),
             Self::LevelCopied { node, level } => format!("`{node}` gets a copy of fencing level `{level}`: Pacemaker ignores the original for a node with its own levels"),
+            Self::CopyUpdated { copy, level } => format!("updating `{copy}`, which differs from its original, fencing level `{level}`"),
             Self::StaysStopped { devices, reason } => format!("{} will stay stopped and unmonitored: {reason}", abbreviated_list(devices)),
             Self::NeverTried { device, node } => format!("Pacemaker never uses `{device}` to fence `{node}`: it is not in any of the node's fencing levels"),
             Self::NoLongerTried { device, node } => format!("Pacemaker no longer uses `{device}` to fence `{node}`: the node now has fencing levels, and the device is not in any of them"),

@@ -9,9 +9,10 @@ use crate::base::Base;
 use crate::base::context::ClusterContext;
 use crate::diagnostic::error::Error;
 use crate::plan::existing::delays::cluster_delay;
+use crate::plan::topology::copies::find_originals;
 use crate::spec::Spec;
 
-/// The specification, adapted to the platform and the delays of the base, and the base without what `--prune` removes.
+/// The specification, adapted to the platform, delays and copied levels of the base, and the base without what `--prune` removes.
 pub(crate) struct Inputs<'i> {
     spec: Cow<'i, Spec>,
     context: &'i ClusterContext<'i>,
@@ -33,6 +34,7 @@ impl<'i> Inputs<'i> {
         if let Some(base) = base {
             spec = given.for_platform(&base.cluster)?;
             spec.to_mut().cluster_delay = cluster_delay(&spec, &base.cluster);
+            spec.to_mut().level_originals = find_originals(&spec, base);
             pruned = prune(&spec, base, corosync)?;
         }
         Ok(Self {

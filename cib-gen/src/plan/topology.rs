@@ -1,5 +1,7 @@
 //! Plans the fencing levels for guests that have more than one fence device.
 
+pub(crate) mod copies;
+
 use std::collections::HashSet;
 
 use cib_model::cib::{Attr, FencingLevel};
@@ -55,6 +57,10 @@ pub(super) fn plan_fencing_levels(
 
         if known.is_shared {
             levels.extend(known.plan_levels_with_copies(node, &wanted, ids, notes)?);
+        } else if !known.levels.is_empty()
+            && let Some(originals) = cluster.and_then(|it| copies::originals_of(spec, it, node))
+        {
+            levels.extend(known.plan_levels_with_updates(node, &originals, &wanted, ids, notes)?);
         } else if names.len() > 1 || !known.levels.is_empty() {
             levels.extend(known.plan_levels(node, &wanted, ids, notes)?);
         }
@@ -147,18 +153,8 @@ impl<'c> ExistingLevels<'c> {
             return Ok(levels);
         }
 
-        for (index, level) in &self.levels {
-            notes.push(Note::LevelCopied {
-                node: node.to_owned(),
-                level: level.id().to_owned(),
-            });
-            levels.push(Level {
-                id: ids.take(&ids::level_copy_id(node, *index)),
-                exists: false,
-                node: node.to_owned(),
-                index: *index,
-                devices: level_devices(level).map(str::to_owned).collect(),
-            });
+        for &original in &self.levels {
+            levels.push(copies::plan_copy(node, original, ids, notes));
         }
 
         levels.stable_sort_by_key(|level| level.index);

@@ -4,6 +4,7 @@ mod adopt;
 mod afterwards;
 #[path = "../bases/mod.rs"]
 mod bases;
+mod copies;
 mod corpus;
 mod formats;
 mod merge;

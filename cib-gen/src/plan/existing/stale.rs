@@ -10,6 +10,7 @@ use crate::base::ids;
 use crate::plan::device::{Device, is_planned};
 use crate::plan::devices::opt_in;
 use crate::plan::topology;
+use crate::plan::topology::copies::lacks_original;
 use crate::spec::Spec;
 
 /// Returns the existing devices that cib-gen created and that are no longer planned.
@@ -25,7 +26,7 @@ pub(crate) fn stale_devices<'b, 'c>(
 
 /// Returns the stale levels that cib-gen created. A level is stale if one of its devices is not planned for its node, as
 /// after a move to another host, or if it is the last level of a node with a single device. Copied levels are stale once
-/// a node that is not a guest has no others.
+/// a node that is not a guest has no others, and with `--prune` also if their original is gone.
 pub(crate) fn stale_levels<'c>(
     spec: &Spec,
     cluster: &Cluster<'c>,
@@ -50,6 +51,9 @@ pub(crate) fn stale_levels<'c>(
             && topology::level_devices(level).all(is_ours)
     });
     left.retain(|level| level.valid_index().is_some());
+    if spec.prune {
+        gone.extend(left.extract_if(.., |level| lacks_original(level, spec, cluster)));
+    }
     gone.extend(left.iter().filter(|level| {
         let node = topology::level_target_or_empty(level);
         let mut node_levels = left.iter().filter(|it| topology::names_node(it, node));
