@@ -1,6 +1,7 @@
 //! Follows the recipes of `docs/cib-gen/guests.md` on a live cluster, and then the way out of a failed fencing.
 
 mod lab;
+mod race;
 mod steps;
 
 use serde_json::Value;
@@ -54,7 +55,7 @@ fn recipes_reset_no_node_and_end_with_working_fencing() {
     assert!(!configuration.contains(NEW), "{configuration}");
 
     let printed = follow(&lab, &page.steps("Change the agent"));
-    for action in &page.steps("Change the agent")[2].actions {
+    for action in &page.steps("Change the agent")[4].actions {
         assert!(
             matches!(action, Action::Run(_, command) if printed.contains(command)),
             "{action:?}: {printed}"

@@ -44,15 +44,22 @@ pub(super) struct Lab {
 
 impl Lab {
     pub(super) fn start() -> Option<Self> {
-        let programs = require_cib_lint()?.parent()?.display().to_string();
         // A container that is not in `corosync.conf` starts as a remote node.
-        let layout = Site::new(&[&ALL])
-            .with_remote_node(NEW)
-            .with_token(Duration::from_secs(10));
+        Self::with_members(Site::new(&[&ALL]).with_remote_node(NEW), &[FIRST, SECOND])
+    }
+
+    /// Starts a cluster that the third container has already joined.
+    pub(super) fn start_three_nodes() -> Option<Self> {
+        Self::with_members(Site::new(&[&ALL]), &ALL)
+    }
+
+    fn with_members(layout: Site, members: &[&'static str]) -> Option<Self> {
+        let programs = require_cib_lint()?.parent()?.display().to_string();
+        let layout = layout.with_token(Duration::from_secs(10));
         let site = TestSite::with_layout("the recipes", &[Tool::FenceVirsh], layout)?;
         Some(Self {
             site,
-            members: vec![FIRST, SECOND],
+            members: members.to_vec(),
             programs,
         })
     }
@@ -62,7 +69,9 @@ impl Lab {
         let folder = self.site.folder();
         fs::write(format!("{folder}/cluster.toml"), specification).unwrap();
         fs::write(format!("{folder}/systemctl"), include_str!("systemctl.sh")).unwrap();
-        self.site.on_node(NEW, "pkill --exact pacemaker-remot");
+        if !self.members.contains(&NEW) {
+            self.site.on_node(NEW, "pkill --exact pacemaker-remot");
+        }
         for node in ALL {
             self.site.on_node(node, SET_UP_NODE);
         }
