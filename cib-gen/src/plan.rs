@@ -60,6 +60,12 @@ impl Plan {
             .find(|note| matches!(note, Note::ActionPending { .. }))
     }
 
+    /// Whether this device of the base is pruned.
+    pub(crate) fn removes(&self, device: &str) -> bool {
+        let mut notes = self.notes.iter();
+        notes.any(|note| matches!(note, Note::Pruned { id } if id == device))
+    }
+
     /// Returns the ids of the planned devices and levels.
     pub(crate) fn element_ids(&self) -> impl Iterator<Item = &str> {
         let levels = self.levels.iter().map(|level| level.id.as_str());

@@ -6,6 +6,8 @@ pub(crate) mod findings;
 mod force;
 mod help;
 mod host_risks;
+mod leaving_nodes;
+mod new_agents;
 mod new_nodes;
 mod output;
 mod warnings;
@@ -33,7 +35,7 @@ use crate::emit::Format;
 use crate::generate::draft;
 use crate::generate::merge::OptionSets;
 use crate::generate::output::Generated;
-use crate::plan::AGENT_DELAY;
+use crate::plan::{AGENT_DELAY, Plan};
 use crate::spec::Spec;
 
 /// The settings of [`generate_reviewed`]. The default has those of the command.
@@ -89,7 +91,8 @@ pub struct Reviewed {
 /// # Errors
 ///
 /// Fails if an input file is unusable, or the specification conflicts with the cluster; see [`Problem`]. The review adds
-/// [`Problem::LintError`] for a mistake in a planned device, [`Problem::Harmful`] and [`Problem::ActionPending`].
+/// [`Problem::LintError`] for a mistake in a planned device, [`Problem::StillOnline`], [`Problem::Harmful`] and
+/// [`Problem::ActionPending`].
 pub fn generate_reviewed(
     spec: &Spec,
     context: &ClusterContext<'_>,
@@ -203,6 +206,9 @@ fn review(
         &hazards,
         now,
     )?;
+    let notes = review_steps(spec, &generated.plan, context, &findings)?;
+    generated.plan.notes.extend(notes);
+
     let harms: Vec<_> = hazards
         .iter()
         .filter(|hazard| is_refused(hazard, spec))
@@ -249,6 +255,24 @@ fn review(
             format,
             warnings: Vec::new(),
         },
+    })
+}
+
+/// Checks the steps that a running cluster needs before the change, and returns notes about those that the base cannot show.
+fn review_steps(
+    spec: &Spec,
+    plan: &Plan,
+    context: &ClusterContext<'_>,
+    findings: &[LintMessage],
+) -> Result<Vec<Note>, Error> {
+    context.read(|base, corosync| {
+        let Some(base) = base else {
+            return Ok(Vec::new());
+        };
+        leaving_nodes::check_stopped(spec, base, findings)?;
+        let mut notes = leaving_nodes::note_restarts(spec, plan, base, corosync);
+        notes.extend(new_agents::note_unread_metadata(plan, &base.cluster));
+        Ok(notes)
     })
 }
 

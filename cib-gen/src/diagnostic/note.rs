@@ -437,6 +437,18 @@ pub enum Note {
         /// The id of the original level.
         level: String,
     },
+    /// A removed node loses its fence device, but returns to the CIB unless the remaining nodes have been restarted.
+    #[non_exhaustive]
+    NodeMayReturn {
+        /// The name of the removed node.
+        node: String,
+    },
+    /// The fencers may not have read the metadata of a new agent yet, which can keep an old device from stopping.
+    #[non_exhaustive]
+    MetadataUnread {
+        /// The name of the fence agent.
+        agent: String,
+    },
 }
 
 impl Note {
@@ -613,6 +625,8 @@ impl Note {
             Self::NotJoined { node, may_be_fenced: true } => format!("`{node}` has not joined yet: if Pacemaker restarts on another node before it does, the cluster fences it as an unseen node"),
             Self::NotJoined { node, .. } => format!("`{node}` has not joined yet: run cib-gen again when it has"),
             Self::Replaced { device, .. } => format!("`{device}` is no longer needed, because the specification has another agent for its targets, but cib-gen does not remove your own devices"),
+            Self::NodeMayReturn { node } => format!("before Pacemaker 3, `{node}` returns to the CIB unless the remaining nodes have been restarted: without a fence device, it blocks all services the next time the whole cluster starts"),
+            Self::MetadataUnread { agent } => format!("before Pacemaker 2.1.8, an old device can fail to stop if its monitor ends while the fencer first reads the metadata of `{agent}`: the cluster then fences its node"),
             Self::NothingToChange => "nothing to change: the configuration already has this fencing, so there is no need to load it".to_owned(),
         }
     }

@@ -4,6 +4,7 @@ use cib_lint::{Config, Project, ReportedFinding};
 use cib_model::SourceFile;
 use cib_model::cluster::NoQuorumPolicy;
 use cib_model::internal::dlm;
+use cib_model::text::shell_word;
 use cib_rules::internal::ids;
 
 use crate::spec::{NO_QUORUM_POLICY, Spec};
@@ -75,4 +76,22 @@ pub(super) fn removal_help(commands: &[String]) -> String {
     }
     let commands = commands.join("`, then `");
     format!("{CONDITION}, run `{commands}`")
+}
+
+/// Returns the help for a removed node that the running controllers may still know.
+pub(super) fn restart_help(node: &str) -> String {
+    format!(
+        "unless you have done so since `{node}` left corosync.conf, restart the cluster software on each remaining node in turn, \
+        which interrupts the services there; if the node is then listed again, run `crm_node --force --remove {}`",
+        shell_word(node)
+    )
+}
+
+/// Returns the commands that make a fencer read the metadata of an agent, and then collect the monitors that have ended.
+pub(super) fn metadata_help(agent: &str) -> String {
+    format!(
+        "unless you have done so, run `stonith_admin --register new-agent --agent {} -o pcmk_host_list=no-node -o pcmk_monitor_action=metadata`, \
+        `stonith_admin --query new-agent` and `stonith_admin --deregister new-agent` on each node before you apply this",
+        shell_word(agent)
+    )
 }

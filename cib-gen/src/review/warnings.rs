@@ -6,7 +6,7 @@ use cib_model::internal::StableSort as _;
 use cib_model::secrets::Secrets;
 use cib_rules::internal::ids;
 
-use super::help::removal_help;
+use super::help::{metadata_help, removal_help, restart_help};
 use super::host_risks::host_risks;
 use super::{LintMessage, Reviewed};
 use crate::diagnostic::error::{Problem, safe_way};
@@ -191,6 +191,10 @@ impl Reviewed {
             }
             Note::Replaced { commands, .. } => {
                 Some(Message::of_note(note, Some(&removal_help(commands))))
+            }
+            Note::NodeMayReturn { node } => Some(Message::of_note(note, Some(&restart_help(node)))),
+            Note::MetadataUnread { agent } => {
+                Some(Message::of_note(note, Some(&metadata_help(agent))))
             }
             _ => Some(Message::of_note(note, None)),
         }

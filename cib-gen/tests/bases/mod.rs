@@ -282,3 +282,15 @@ pub(crate) fn survivor(document: &str) -> Option<String> {
 pub(crate) fn pending(action: &str) -> String {
     history(action, 193).replace(r#"op-status="0""#, r#"op-status="-1""#)
 }
+
+/// Builds a `corosync.conf` for these nodes, with ids that no node of [`nodes`] has.
+pub(crate) fn corosync_conf(names: &[&str]) -> String {
+    let node = |(id, name): (u8, &&str)| {
+        format!("node {{\nring0_addr: 192.0.2.{id}\nname: {name}\nnodeid: {id}\n}}\n")
+    };
+    let members: String = (10..).zip(names).map(node).collect();
+    let two_node = u8::from(names.len() == 2);
+    format!(
+        "totem {{\nversion: 2\n}}\nnodelist {{\n{members}}}\nquorum {{\nprovider: corosync_votequorum\ntwo_node: {two_node}\n}}\n"
+    )
+}

@@ -42,6 +42,7 @@ impl Error {
             | Problem::LevelForMany { level: value, .. }
             | Problem::StillNamed { device: value, .. }
             | Problem::NotWhole(value)
+            | Problem::StillOnline(value)
             | Problem::ConditionalOptions(value)
             | Problem::Overridden(value) => hide(value),
             Problem::DomainMissing {

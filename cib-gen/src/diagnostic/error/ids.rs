@@ -33,6 +33,7 @@ impl Problem {
             }
             Self::LintError { rule, .. } => rule,
             Self::ActionPending { .. } => "gen/action-pending",
+            Self::StillOnline(_) => "gen/node-still-online",
             Self::DoubtfulTarget { .. } => "gen/doubtful-target",
             Self::WrongMachine { .. } => "gen/wrong-machine",
             Self::Unfenceable { .. } | Self::NobodyMayRun { .. } => "gen/fencing-broken",

@@ -507,6 +507,11 @@ pub enum Problem {
         /// The id of the resource.
         resource: String,
     },
+    /// A node has left `corosync.conf` and the specification, but still runs the cluster. Contains its name.
+    #[error(
+        "`{0}` is still online, but is not in corosync.conf: Pacemaker resets it when corosync loads the file"
+    )]
+    StillOnline(String),
     /// The result cannot be written in the encoding of the base.
     #[error("cannot write the result in the same encoding as {name}: {reason}")]
     #[non_exhaustive]

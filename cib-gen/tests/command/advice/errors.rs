@@ -9,8 +9,8 @@ use cib_model::{SourceFile, Version, facts};
 
 use crate::advice::refused_bases;
 use crate::bases::{
-    MONITOR, ON, URI, WEB, cib, device, generate, merged, nodes, online, output, pending, reviewed,
-    with_status,
+    MONITOR, ON, URI, WEB, cib, corosync_conf, device, generate, merged, nodes, online, output,
+    pending, reviewed, with_status,
 };
 
 /// The inputs and outcome of one run of cib-gen.
@@ -226,10 +226,27 @@ fn corosync_errors() -> Vec<Error> {
         outcome(&hypervisor(URI, ""), &context).err()
     };
     let list = "totem {\n version: 2\n}\nnodelist {\n node {\n  ring0_addr: 10.0.0.1\n  name: c\n  nodeid: 1\n }\n}\n";
-    [of("hello"), of("totem {\n version\n}\n"), of(list)]
-        .into_iter()
-        .flatten()
-        .collect()
+    [
+        of("hello"),
+        of("totem {\n version\n}\n"),
+        of(list),
+        online_node_error(),
+    ]
+    .into_iter()
+    .flatten()
+    .collect()
+}
+
+/// Returns the error for a node that is online, but has left `corosync.conf`.
+fn online_node_error() -> Option<Error> {
+    let base = cib([ON, &nodes(&["a", "b", "c"]), "", ""]);
+    let base = SourceFile::new("base", with_status(&base, &online(2, "c", "")));
+    let file = SourceFile::new("corosync.conf", corosync_conf(&["a", "b"]));
+    let context = ClusterContext {
+        corosync: Some(&file),
+        ..ClusterContext::of(&base)
+    };
+    outcome(&hypervisor(URI, ""), &context).err()
 }
 
 /// Returns runs with settings that the target release does not support.

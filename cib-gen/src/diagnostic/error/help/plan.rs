@@ -80,6 +80,9 @@ fn help_with_names(problem: &Problem) -> Option<String> {
         Problem::DomainMissing { node, domain, .. } => format!(
             "use `{node}:{domain}`, or `{node}:{node}` if the domain really has the same name as the node"
         ),
+        Problem::StillOnline(node) => format!(
+            "stop the cluster on `{node}` before you load the file, and run cib-gen again; if the node should stay, add it to `nodelist` instead"
+        ),
         Problem::LintError { help, .. } => help.clone()?,
         Problem::Harmful(hazards) => {
             // The state of a node explains the other hazards, such as the stop of a service.
