@@ -19,7 +19,8 @@ pub use crate::host_lists::reading::IntendedList;
 use crate::rule::Rule;
 use crate::severity::Severity;
 pub use crate::shared::absent_nodes::{
-    absent_node_advice, confirmation_advice, split_warning, wait_for_all_advice,
+    FORGETS_NODES_SINCE, absent_node_advice, confirmation_advice, split_warning,
+    wait_for_all_advice,
 };
 pub use crate::shared::failed_fencing::{
     Retry, earlier_failure_advice, failed_fencing_advice, retest_advice, retry_advice,

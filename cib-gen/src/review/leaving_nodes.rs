@@ -1,9 +1,8 @@
 //! Notices the steps that were skipped while a node is removed from a running cluster.
 
-use cib_model::Version;
 use cib_model::corosync::CorosyncConf;
 use cib_model::internal::is_in_membership;
-use cib_rules::internal::ids;
+use cib_rules::internal::{FORGETS_NODES_SINCE, ids};
 
 use super::LintMessage;
 use crate::base::Base;
@@ -12,9 +11,6 @@ use crate::diagnostic::error::{Error, Problem};
 use crate::diagnostic::note::Note;
 use crate::plan::Plan;
 use crate::spec::Spec;
-
-/// The first tested release whose controller forgets a removed node.
-const FORGETS_NODES_SINCE: Version = Version::new(3, 0, 0);
 
 /// Fails if a node is online, but neither in `corosync.conf` nor in the specification.
 ///

@@ -15,7 +15,7 @@ use crate::shared::corosync::relies_on_watchdog;
 use crate::shared::quorum_advice::{two_node_advice, two_node_setting};
 
 /// The first tested release whose controller forgets a removed node.
-const FORGETS_NODES_SINCE: Version = Version::new(3, 0, 0);
+pub const FORGETS_NODES_SINCE: Version = Version::new(3, 0, 0);
 
 /// Returns the advice for a node that is not online.
 pub fn absent_node_advice(cluster: &Cluster<'_>, node: &str) -> Help {

@@ -22,6 +22,7 @@ fn alone() -> Sandbox {
 #[test]
 fn results_name_a_shadow_or_file() {
     let sandbox = node(TWO_NODE, &votes(2, QUORATE, PAIR));
+    sandbox.write("stonith_admin", "#!/bin/sh\necho '<pacemaker-result/>'\n");
     for command in [
         &["--format=text"][..],
         &["--format=markdown"],
