@@ -28,7 +28,7 @@ pub(crate) mod fencer;
 pub(crate) mod git;
 #[cfg(feature = "live")]
 pub mod identity;
-#[cfg(feature = "cli")]
+#[cfg(feature = "live")]
 pub mod live_cib;
 #[cfg(feature = "cli")]
 pub mod manual;

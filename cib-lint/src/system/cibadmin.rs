@@ -12,6 +12,7 @@ use cib_model::{Cluster, SourceFile, parse};
 use crate::report::core_reason;
 #[cfg(feature = "cli")]
 use crate::report::not_checked::unjudged;
+use crate::system::live_cib::LiveCib;
 use crate::system::process;
 #[cfg(feature = "cli")]
 use crate::system::{identity, live_cib};
@@ -36,6 +37,14 @@ pub enum LiveError {
          group `haclient`. cibadmin reports: {0}"
     )]
     Refused(String),
+    /// cibadmin cannot read the CIB that a variable selects.
+    #[error("{note}, and that cannot be read. cibadmin reports: {message}")]
+    OtherCib {
+        /// The words that name the CIB and the variable.
+        note: String,
+        /// The message of cibadmin.
+        message: String,
+    },
 }
 
 /// Returns the output of `cibadmin --query`.
@@ -50,7 +59,11 @@ pub fn query() -> Result<Vec<u8>, LiveError> {
         Ok(answer.stdout)
     } else {
         let stderr = String::from_utf8_lossy(&answer.stderr);
-        Err(LiveError::Refused(plain(stderr.trim()).into_owned()))
+        let message = plain(stderr.trim()).into_owned();
+        Err(match LiveCib::from_environment().note() {
+            Some(note) => LiveError::OtherCib { note, message },
+            None => LiveError::Refused(message),
+        })
     }
 }
 
@@ -71,7 +84,7 @@ pub fn may_be_filtered(reply: &SourceFile) -> bool {
 /// Returns whether the file in `CIB_file` enables ACLs. `None` if cibadmin uses no file, or if that cannot be read.
 #[cfg(feature = "cli")]
 fn file_enables_acls() -> Option<bool> {
-    let live_cib::LiveCib::File(path) = live_cib::LiveCib::from_environment() else {
+    let LiveCib::File(path) = LiveCib::from_environment() else {
         return None;
     };
     let bytes = std::fs::File::open(path)

@@ -46,7 +46,7 @@ impl LiveCib {
             Self::Remote(_) => ("CIB_port", "that of this machine"),
         };
         Some(format!(
-            "`--live` reads {self}, not {usual}, because `{variable}` is set"
+            "cibadmin reads {self}, not {usual}, because `{variable}` is set"
         ))
     }
 }
@@ -63,6 +63,7 @@ impl fmt::Display for LiveCib {
 }
 
 /// Returns whether the environment makes cibadmin read another CIB than that of this machine's cluster.
+#[cfg(feature = "cli")]
 pub(crate) fn is_other() -> bool {
     LiveCib::from_environment() != LiveCib::Cluster
 }

@@ -24,6 +24,8 @@ pub struct Help {
     steps: Vec<Range<usize>>,
     /// The start of the words after the steps.
     remark: Option<usize>,
+    /// Whether the last step has a condition, which also covers what [follows from it](Self::then).
+    is_conditional: bool,
 }
 
 /// A [`Help`] with enough steps for a numbered list.
@@ -58,53 +60,67 @@ impl Help {
         steps.into().shifted("first ")
     }
 
-    /// Appends steps after "then". The help so far may be a question.
+    /// Makes all steps one, which applies only on a condition that it states. Numbered, they would seem to apply always.
+    pub fn conditional(steps: impl Into<Self>) -> Self {
+        Self {
+            is_conditional: true,
+            ..Self::from(steps.into().text)
+        }
+    }
+
+    /// Puts a condition such as "if it stays down, " before all steps.
     #[must_use]
-    pub fn then(self, next: impl Into<Self>) -> Self {
+    pub fn only_if(self, condition: &str) -> Self {
+        if condition.is_empty() {
+            return self;
+        }
+        Self::conditional(format!("{condition}{self}"))
+    }
+
+    /// Appends the steps that complete the last one, after "then". They share its condition, or its question.
+    #[must_use]
+    pub fn then(mut self, next: impl Into<Self>) -> Self {
         // "did you mean `two_node`?"
-        let joint = if self.ends_with('?') {
+        let is_question = self.ends_with('?');
+        let joint = if is_question {
             " Afterwards, "
         } else {
             "; then "
         };
+        if is_question || self.is_conditional || self.remark.is_some() {
+            self.push_str(&format!("{joint}{}", next.into()));
+            self.is_conditional = true;
+            return self;
+        }
         self.join(joint, next)
     }
 
-    /// Appends steps after "and".
+    /// Appends further steps after "and".
     #[must_use]
     pub fn and(self, next: impl Into<Self>) -> Self {
         self.join(", and ", next)
     }
 
-    /// Appends steps after a `joint`. A list leaves it out, so it must not have a condition.
+    /// Appends further steps after a `joint`. A list leaves that out, so it must not have a condition.
     #[must_use]
     pub fn join(mut self, joint: &str, next: impl Into<Self>) -> Self {
         // A list has no text between its steps.
         if self.remark.take().is_some() {
             self.extend_last_step();
         }
-        let next = next.into().prefixed("");
+        let mut next = next.into();
+        if next.introduction > 0 {
+            next = Self::conditional(next);
+        }
 
         self.text.push_str(joint);
         let next = next.shifted(&self.text);
         self.steps.extend(next.steps);
         Self {
-            text: next.text,
-            remark: next.remark,
-            ..self
+            introduction: self.introduction,
+            steps: self.steps,
+            ..next
         }
-    }
-
-    /// Puts words at the start of the first step, such as "if it stays down, ".
-    #[must_use]
-    pub fn prefixed(self, words: &str) -> Self {
-        if words.is_empty() && self.introduction == 0 {
-            return self;
-        }
-        let mut help = self.shifted(words);
-        help.introduction = 0;
-        help.steps[0].start = 0;
-        help
     }
 
     /// Puts words before all steps, such as "use `+ssh`; or".
@@ -198,6 +214,7 @@ impl<T: Into<String>> From<T> for Help {
             introduction: 0,
             steps: Vec::from_iter(std::iter::once(0..text.len())),
             remark: None,
+            is_conditional: false,
             text,
         }
     }
@@ -246,27 +263,29 @@ mod tests {
     }
 
     #[test]
-    fn further_steps_lose_no_words() {
-        let inner = three_steps()
-            .introduced_by("wait; or")
-            .with_remark("or not");
-        let help = Help::from("look").then(inner).then("check");
+    fn condition_keeps_its_steps_together() {
+        let removal = three_steps().without_first().only_if("if it is gone, ");
+        let help = Help::from("look").then(removal).then("wait");
+        let mut help = help.join("; finally, ", "check");
+        help.push_str(" (now)");
         let steps = [
             "look",
-            "wait; or first edit `a`",
-            "copy",
-            "load; or not",
-            "check",
+            "if it is gone, edit `a`; then copy, and load; then wait",
+            "check (now)",
         ];
         assert_eq!(help.list().unwrap().steps, steps);
     }
 
     #[test]
-    fn condition_stays_with_its_step() {
-        let mut help = three_steps().without_first().prefixed("if so, ");
-        help.push_str(" (now)");
-        let steps = ["if so, edit `a`", "copy", "load (now)"];
-        assert_eq!(help.list().unwrap().steps, steps);
+    fn alternative_keeps_its_steps_together() {
+        let help = three_steps().with_remark("or add it").then("load that");
+        assert_eq!(
+            help.list().unwrap().remark,
+            Some("or add it; then load that")
+        );
+
+        let help = Help::from("look").then(three_steps().introduced_by("wait; or"));
+        assert_eq!(help.list(), None);
     }
 
     #[test]

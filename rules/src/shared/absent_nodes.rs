@@ -40,7 +40,7 @@ pub fn absent_node_advice(cluster: &Cluster<'_>, node: &str) -> Help {
 
     let removal = removal_from_corosync(cluster, node)
         .join("; finally, ", removal_from_pacemaker(cluster, node))
-        .prefixed("if it is gone for good, ");
+        .only_if("if it is gone for good, ");
     if expected_state(cluster, node) == Some("down") {
         return start.join("; ", removal);
     }
@@ -128,7 +128,7 @@ pub fn wait_for_all_advice(cluster: &Cluster<'_>) -> Option<Help> {
     let unclean = missing.iter().copied().filter(|node| is_unclean(node));
     let (unfenceable, fenced): (Vec<_>, Vec<_>) = unclean.partition(|node| lacks_fencing(node));
     // Watchdog fencing only assumes that a node without quorum has reset itself.
-    let mut steps = Help::from(
+    let mut steps = Help::conditional(
         if fenced.len() == missing.len() && !relies_on_watchdog(cluster) {
             format!("{cancel}: Pacemaker then fences {names}")
         } else {

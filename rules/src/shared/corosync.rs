@@ -226,13 +226,23 @@ pub(crate) fn knet_advice(conf: &CorosyncConf<'_>) -> &'static str {
 }
 
 /// Returns a help text that lists the values that a setting accepts.
-pub(crate) fn allowed_values_help(key: &str, value: &CorosyncValue) -> String {
+pub(crate) fn allowed_values_help(
+    conf: &CorosyncConf<'_>,
+    key: &str,
+    value: &CorosyncValue,
+) -> String {
     match value {
         CorosyncValue::Number { least, most } => {
             format!("set `{key}` to a whole number from {least} to {most}, with nothing after it")
         }
         CorosyncValue::Choice { values, .. } => {
-            let words = values.iter().map(|word| quote_value(word));
+            const UNENCRYPTED: [&str; 4] = ["none", "off", "udp", "udpu"];
+            let must_encrypt = conf.requires_encryption() == Some(true)
+                && (key.starts_with("crypto_") || matches!(key, "secauth" | "transport"));
+            let words = values
+                .iter()
+                .filter(|word| !(must_encrypt && UNENCRYPTED.contains(word)));
+            let words = words.map(|word| quote_value(word));
             format!("set `{key}` to {}", prose_list(words, "or"))
         }
         CorosyncValue::Text => format!("give `{key}` a value"),

@@ -9,6 +9,9 @@ use cib_model::{Cluster, facts};
 
 use crate::finding::{Finding, Help};
 
+/// The step before a TLS port is opened. The daemon reads its certificates when it starts.
+const CERTIFICATES: &str = "make sure that the hypervisor and each node have certificates (without them, the daemon exits, which also breaks `+ssh`)";
+
 /// Returns the quoted name of the daemon that reads a file.
 fn daemon(conf: &LibvirtdConf<'_>) -> String {
     match conf.daemon {
@@ -60,7 +63,9 @@ pub(crate) fn harm_of(
     match (name, value.text().or(value.number())?) {
         ("auth_tcp", "none") => Some(OPEN_TCP),
         ("listen_tcp", "1") if !has_tcp_login(conf) => Some(OPEN_TCP),
-        ("listen_tcp", "1") if is_used(cluster, conf, "tcp") == Some(false) => {
+        ("listen_tcp" | "listen_tls", "1")
+            if is_used(cluster, conf, &name["listen_".len()..]) == Some(false) =>
+        {
             Some("open a port that no fence device uses")
         }
         ("tls_no_verify_certificate", "1") if conf.text("auth_tls") == Some("none") => {
@@ -115,8 +120,7 @@ pub(crate) fn opening_steps(
         "check with `ss -ltnp` on the hypervisor whether port {port} is open already"
     ));
     if transport == "tls" {
-        // The daemon reads its certificates when it starts.
-        steps = steps.then("make sure that the hypervisor and each node have certificates (without them, the daemon exits, which also breaks `+ssh`)");
+        steps = steps.then(CERTIFICATES);
         if is_tls_open_to_all(conf) {
             steps = steps.then("remove `tls_no_verify_certificate`");
         }
@@ -150,6 +154,9 @@ pub(crate) fn moving_steps(conf: &LibvirtdConf<'_>, uri: &HypervisorUri<'_, '_>)
 
     // `listen_addr` applies to both ports.
     let mut steps = lookup_step("listen_addr");
+    if transport == "tls" {
+        steps = steps.then(CERTIFICATES);
+    }
     if conf.text("auth_tcp") == Some("none") {
         steps = steps.then("remove `auth_tcp`, or anyone could log in at the new address");
     }
@@ -162,7 +169,7 @@ pub(crate) fn moving_steps(conf: &LibvirtdConf<'_>, uri: &HypervisorUri<'_, '_>)
         .join(
             "; ",
             format!(
-                "if that address is closed, stop {}, put the address into `ListenStream` of {} and restart that unit (unless the daemon runs with `--listen`), and start the daemon again",
+                "if that address is closed, stop {}, put the address into `ListenStream` of {}, enable and restart that unit (unless the daemon runs with `--listen`), and start the daemon again",
                 daemon(conf),
                 socket(conf, transport)
             ),
@@ -177,22 +184,24 @@ pub(crate) fn closing_advice(cluster: &Cluster<'_>, conf: &LibvirtdConf<'_>) -> 
     } else {
         ""
     };
-    let steps = Help::from(format!("{login}set `listen_tcp = 0`"))
-        .join(", ", format!("disable and stop {}", socket(conf, "tcp")))
-        .and(format!("restart {}", daemon(conf)));
+    let steps = |order: &str| {
+        Help::from(format!("{order}{login}set `listen_tcp = 0`"))
+            .join(", ", format!("disable and stop {}", socket(conf, "tcp")))
+            .and(format!("restart {}", daemon(conf)))
+    };
 
     let switch = Help::from("use `+ssh` in `hypervisor_uri`")
         .and("check that `cib-lint fencing --live --probe` passes");
     let switch = match is_used(cluster, conf, "tcp") {
         // Other programs must not use a port without a login either.
         Some(false) if has_no_login => {
-            return steps.introduced_by("no fence device needs the port:");
+            return steps("").introduced_by("no fence device needs the port:");
         }
-        Some(false) => return steps.introduced_by("unless other programs need the port,"),
+        Some(false) => return steps("").introduced_by("unless other programs need the port,"),
         Some(true) => switch,
-        None => switch.prefixed("if a fence device uses `+tcp`, "),
+        None => switch.only_if("if a fence device uses `+tcp`, "),
     };
-    switch.join("; ", steps.prefixed("only then "))
+    switch.join("; ", steps("only then "))
 }
 
 impl Finding {

@@ -5,7 +5,7 @@ use cib_model::text::{prose_list, quote_value};
 use cib_model::value::{Duration, Scalar as _, Timeout};
 
 use crate::context::Context;
-use crate::finding::Finding;
+use crate::finding::{Finding, Help};
 use crate::shared::corosync::{ConfFile, relies_on_watchdog};
 use crate::shared::watchdog::{DEFAULT_SYNC_TIMEOUT, WATCHDOG_VARIABLE, WatchdogTimes};
 
@@ -59,7 +59,7 @@ pub(crate) fn unless_entries_are_stale(
     conf: &ConfFile<'_>,
     fits: impl Fn(usize) -> bool,
     help: &str,
-) -> String {
+) -> Help {
     let cluster = cx.cluster;
     let mut absent = conf.members();
     absent.retain(|member| cluster.node(member.label()).is_none());
@@ -68,10 +68,12 @@ pub(crate) fn unless_entries_are_stale(
         .members()
         .is_some_and(|nodes| nodes.len() == present);
     if absent.is_empty() || !has_all_members || !fits(present) {
-        return help.to_owned();
+        return help.into();
     }
     let names = prose_list(absent.iter().map(|node| quote_value(node.label())), "and");
-    format!("remove {names} from `nodelist` if no longer in the cluster; otherwise {help}")
+    Help::conditional(format!(
+        "remove {names} from `nodelist` if no longer in the cluster; otherwise {help}"
+    ))
 }
 
 /// Returns whether two nodes would fence each other at once if both had quorum.

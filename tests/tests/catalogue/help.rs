@@ -151,3 +151,45 @@ fn commands_do_what_their_help_advises() {
     }
     assert!(checked > 200 && wrong.is_empty(), "{checked}: {wrong:#?}");
 }
+
+/// A numbered step seems to apply always, so none may depend on a condition in the step before it.
+#[test]
+fn no_list_separates_a_step_from_its_condition() {
+    const DEPENDENT: [&str; 3] = ["copy corosync.conf", "restart ", "run `corosync-cfgtool"];
+    let has_condition = |step: &str| {
+        let parts = step.split(['(', ')']).step_by(2);
+        let mut words = parts.flat_map(|part| part.split([' ', ',']));
+        words.any(|word| matches!(word, "if" | "unless" | "otherwise"))
+    };
+
+    let mut lists = 0;
+    for rule in ALL {
+        for example in cases::bad(rule) {
+            let texts = example.texts();
+            let sources: Vec<_> = texts
+                .map(|(name, text)| SourceFile::new(name, unmark(text).0))
+                .collect();
+            let config = config(&[rule], example);
+            let mut report = Vec::new();
+            cib_lint::render::markdown_review(&Linter::new(config).review(&sources), &mut report)
+                .unwrap();
+
+            let report = String::from_utf8(report).unwrap();
+            for (_, list) in report
+                .lines()
+                .filter_map(|line| line.split_once("<ol><li>"))
+            {
+                lists += 1;
+                for [step, next] in Vec::from_iter(list.split("</li><li>")).array_windows() {
+                    let is_dependent = DEPENDENT.iter().any(|start| next.starts_with(start));
+                    assert!(
+                        !(is_dependent && has_condition(step)),
+                        "{}: {list}",
+                        rule.id
+                    );
+                }
+            }
+        }
+    }
+    assert!(lists > 50, "{lists}");
+}

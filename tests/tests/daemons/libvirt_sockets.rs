@@ -140,7 +140,7 @@ impl Hypervisor {
         }
         if !is_open && help.contains("put the address into `ListenStream` of `libvirtd-tls.socket`")
         {
-            *socket = socket.map(|(_, port)| (HOST, port));
+            *socket = Some((HOST, real_port.unwrap_or(16514)));
         }
     }
 
@@ -188,6 +188,11 @@ fn cases() -> Vec<(&'static str, Hypervisor, bool)> {
         ("libvirtd-port-mismatch", port(&Start::Listen), false),
         ("libvirtd-listens-elsewhere", address(&open), true),
         ("libvirtd-listens-elsewhere", address(&loopback), false),
+        (
+            "libvirtd-listens-elsewhere",
+            address(&closed).without_certificates(),
+            false,
+        ),
         ("libvirtd-listens-elsewhere", address(&Start::Listen), false),
         ("libvirtd-not-listening", flag(&open, "0", usual), true),
         (

@@ -36,7 +36,7 @@ pub(in crate::cli) fn run(
     let nothing = ClusterContext::default();
     let (spec, file) = arguments.source.read(&nothing)?;
     let located = |error| Failure::from_input_error(error, file.as_ref(), &nothing);
-    let cib = read_cib(arguments)?;
+    let cib = read_cib(arguments, messages)?;
     let existing = ClusterContext {
         base: cib.as_ref(),
         ..nothing
@@ -138,12 +138,21 @@ fn report(verdicts: &[Verdict]) -> CommandOutput {
 }
 
 /// Returns the file of `--base`, or else the CIB of the running cluster. A probe also works before a cluster exists.
-fn read_cib(arguments: &ProbeArguments) -> Result<Option<SourceFile>, Failure> {
+fn read_cib(
+    arguments: &ProbeArguments,
+    messages: &mut Messages,
+) -> Result<Option<SourceFile>, Failure> {
     if let Some(path) = &arguments.base {
         return input::read_nonempty_file(path).map(Some);
     }
+    let live = LiveCib::from_environment();
+    if let Some(note) = live.note() {
+        messages.warning(&format!(
+            "{note}: the devices of the running cluster are not compared"
+        ));
+    }
     match cibadmin::query() {
-        Ok(bytes) => input::decode_text(&LiveCib::from_environment().to_string(), bytes).map(Some),
+        Ok(bytes) => input::decode_text(&live.to_string(), bytes).map(Some),
         Err(_) => Ok(None),
     }
 }

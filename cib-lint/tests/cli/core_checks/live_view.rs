@@ -22,7 +22,6 @@ fn alone() -> Sandbox {
 #[test]
 fn results_name_a_shadow_or_file() {
     let sandbox = node(TWO_NODE, &votes(2, QUORATE, PAIR));
-    sandbox.write("stonith_admin", "#!/bin/sh\necho '<pacemaker-result/>'\n");
     for command in [
         &["--format=text"][..],
         &["--format=markdown"],
@@ -31,7 +30,6 @@ fn results_name_a_shadow_or_file() {
         &["status"],
         &["status", "--format=nagios"],
     ] {
-        let usual = run_live(&sandbox, command, &[]);
         for (variable, value, name) in [
             ("CIB_shadow", "t1", "the shadow CIB "),
             ("CIB_file", "copy.xml", "the file "),
@@ -48,7 +46,7 @@ fn results_name_a_shadow_or_file() {
                     .contains("the running cluster"),
                 "{result:?}"
             );
-            assert_eq!(result.code, usual.code, "{result:?}");
+            assert_eq!(result.code, 0, "{result:?}");
         }
     }
 }
@@ -162,4 +160,23 @@ fn text_after_a_name_hides_no_member() {
         report.contains("\"`n2` may still be running the services"),
         "{report}"
     );
+}
+
+#[test]
+fn missing_shadow_is_named_as_the_cause() {
+    let sandbox = node(TWO_NODE, &votes(2, QUORATE, PAIR));
+    sandbox.write(
+        "cibadmin",
+        "#!/bin/sh\necho 'No such device' >&2; exit 105\n",
+    );
+    for (variables, words) in [
+        (&SHADOW[..], "the shadow CIB t1"),
+        (&[], "check that Pacemaker runs"),
+    ] {
+        let plugin = run_live(&sandbox, &["status", "--format=nagios"], variables);
+        assert!(
+            plugin.code == 3 && plugin.stdout.contains(words),
+            "{plugin:?}"
+        );
+    }
 }

@@ -117,8 +117,8 @@ fn check(cx: &mut Context<'_>) {
 fn without_encryption(conf: &ConfFile<'_>) -> Option<Finding> {
     let value = |key: &str| conf.value(&format!("totem.{key}"));
     let (cipher, hash) = conf.crypto();
-    let key = "create a key with `corosync-keygen` unless you have one, and copy it to all nodes";
-    let mut steps = Help::from(key);
+    let mut steps = Help::from("create a key with `corosync-keygen` unless you have one")
+        .and("copy it to all nodes");
     let mut entry = None;
     if cipher == "none" || hash == "none" {
         let is_off = |key| value(key).filter(|entry| entry.value == "none");

@@ -119,9 +119,9 @@ fn check(cx: &mut Context<'_>) {
                 } else {
                     ""
                 };
-                finding = finding.help(format!(
+                finding = finding.help(Help::conditional(format!(
                     "{first}start the cluster on that node; if the CIB has another name for it, use that name in corosync.conf and restart the whole cluster; if the node was removed, remove its entry{two_node}"
-                ));
+                )));
                 finding = if two_node.is_empty() {
                     finding.edits_settings(&["nodelist"])
                 } else {

@@ -93,7 +93,7 @@ fn check(cx: &mut Context<'_>) {
             );
             cx.report(
                 Finding::for_corosync_value(conf, entry, message)
-                    .help(allowed_values_help(entry.key, &key.kind)),
+                    .help(allowed_values_help(conf, entry.key, &key.kind)),
             );
         }
     }

@@ -138,7 +138,7 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(entry.value)
             );
             let mut finding = Finding::for_corosync_value(conf, entry, message)
-                .help(allowed_values_help(entry.key, &key.kind))
+                .help(allowed_values_help(conf, entry.key, &key.kind))
                 .needs_fencing_if(entry.key == "two_node")
                 .may_concern_one_node();
             // No running corosync has loaded this value, so there is nothing to reload.

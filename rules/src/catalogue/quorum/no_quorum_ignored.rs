@@ -100,8 +100,8 @@ fn check(cx: &mut Context<'_>) {
             };
             // The policy changes last, once corosync has loaded the new votes.
             let steps = with_activation(first, cx.cluster, &[two_node_setting(cx.cluster)]);
-            let steps = Help::first(steps).then(format!("{advice}{scope}{hint}"));
-            finding.help(steps.prefixed(condition))
+            let steps = Help::first(steps).only_if(condition);
+            finding.help(steps.join("; then ", format!("{advice}{scope}{hint}")))
                 .needs_fencing_if(!relies_on_watchdog(cx.cluster))
         }
     });

@@ -76,11 +76,14 @@ fn check(cx: &mut Context<'_>) {
             ),
         };
         let edit = format!("set `two_node: 1` in corosync.conf{condition}");
-        let steps = with_activation(edit, cluster, &["quorum.two_node"]);
+        let mut steps = with_activation(edit, cluster, &["quorum.two_node"]);
+        if !condition.is_empty() {
+            steps = Help::conditional(steps);
+        }
         finding.help(
             Help::from(enable)
                 .then(steps)
-                .then(format!("{advice}{scope}")),
+                .join("; then ", format!("{advice}{scope}")),
         )
     };
 

@@ -75,7 +75,7 @@ fn finding(conf: &ConfFile<'_>, fault: DeviceFault, entry: &Entry<'_>) -> Option
     let invalid = format!("{path} has invalid value {}", quote_value(entry.value));
     let (problem, help): (String, String) = match fault {
         DeviceFault::InvalidValue => {
-            let help = allowed_values_help(name, &conf.known_key(entry)?.kind);
+            let help = allowed_values_help(conf, name, &conf.known_key(entry)?.kind);
             (invalid, help)
         }
         DeviceFault::OutOfRange(..) if name == "port" => (

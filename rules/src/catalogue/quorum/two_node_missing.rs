@@ -139,14 +139,14 @@ fn check(cx: &mut Context<'_>) {
 }
 
 fn advise(cx: &Context<'_>, finding: Finding) -> Finding {
-    let mut help = two_node_advice(cx.cluster);
+    let mut help = Help::from(two_node_advice(cx.cluster));
     // With a third node in the list, `two_node` would give quorum to both sides of a split.
     if cx
         .cluster
         .members()
         .is_some_and(|members| members.len() > 2)
     {
-        help = format!("unless you are adding a third node to `nodelist`, {help}");
+        help = help.only_if("unless you are adding a third node to `nodelist`, ");
     }
     finding.help(help).advises_two_node(cx.cluster, &[])
 }

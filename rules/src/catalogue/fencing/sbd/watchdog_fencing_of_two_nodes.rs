@@ -86,7 +86,7 @@ fn check(cx: &mut Context<'_>) {
     );
     cx.report(
         Finding::for_option(&setting, message)
-            .help(format!("unless corosync.conf has a quorum device or `auto_tie_breaker`, add an SBD disk, or {}", two_node_advice(cluster)))
+            .help(Help::conditional(format!("unless corosync.conf has a quorum device or `auto_tie_breaker`, add an SBD disk, or {}", two_node_advice(cluster))))
             .edits_settings(&["quorum.device"]),
     );
 }
