@@ -37,9 +37,9 @@ mod sarif;
 #[cfg(feature = "cli")]
 mod statistics;
 
-#[cfg(feature = "cli")]
-pub(crate) use change::change_summary;
 pub use change::markdown_change;
+#[cfg(feature = "cli")]
+pub(crate) use change::{ChangeSummary, change_summary};
 #[cfg(feature = "cli")]
 pub use checkstyle::checkstyle_review;
 #[cfg(feature = "cli")]
@@ -51,6 +51,8 @@ pub(crate) use common::summary::solved_note;
 pub use concise::concise_review;
 #[cfg(feature = "miette")]
 pub use diagnostics::diagnostics;
+#[cfg(feature = "cli")]
+pub(crate) use fancy::fancy_change;
 #[cfg(feature = "cli")]
 pub use fancy::{TerminalOptions, TextOptions, fancy_review};
 pub use github::github_review;

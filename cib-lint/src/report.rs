@@ -87,7 +87,10 @@ impl Report {
         let mut accepted = Vec::new();
         for file in &self.files {
             for finding in &file.all_findings {
-                if let State::Accepted { reason, position } = &finding.state {
+                if let State::Accepted {
+                    reason, position, ..
+                } = &finding.state
+                {
                     let key = (is_about_change(finding.rule), file.cluster, *position);
                     accepted.push((key, (file, finding, reason.as_str())));
                 }

@@ -20,7 +20,7 @@ use crate::linter::analysis::{AnalysedFile, free_xml_trees};
 use crate::linter::review::Review;
 use crate::linter::review::plays::locate_in_parts;
 use crate::linter::shared_machines::{self, Linted};
-use crate::linter::suppress::baseline::{Baseline, NewFiles, OldFiles};
+use crate::linter::suppress::baseline::{Baseline, ComparedFiles, NewFiles, OldFiles};
 use crate::report::not_checked::NotChecked;
 
 /// A lint of any number of clusters that has its findings, and can still get baselines.
@@ -152,6 +152,7 @@ impl<'r, W: Workers> Run<'r, W> {
         let new_files = NewFiles {
             names,
             sources: &|cluster| self.files.sources_of(cluster),
+            linter: &|file| Some(self.files.linter_of(file)),
         };
         let mut old_files = baseline.apply_to(&mut self.review, &new_files);
         self.old_files
@@ -246,13 +247,17 @@ impl<'r, W: Workers> Run<'r, W> {
     /// Predicts what the change does to each cluster whose files differ, and adds its harms to the review.
     fn predict(&mut self, old_files: OldFiles) -> Predictions {
         let old_files = Vec::from_iter(old_files);
-        let reports = self.workers.map(Step::Predict, &old_files, |(id, old)| {
-            let new = self.files.sources_of(*id);
-            let linter = self.files.linter_of(self.review.cluster(*id).main_file);
-            let prediction = predict(old, &new, linter);
-            free_xml_trees(old.iter().chain(&new));
-            Some((*id, prediction?))
-        });
+        let reports = self.workers.map(
+            Step::Predict,
+            &old_files,
+            |(id, ComparedFiles { old, joined })| {
+                let new = joined.clone().unwrap_or_else(|| self.files.sources_of(*id));
+                let linter = self.files.linter_of(self.review.cluster(*id).main_file);
+                let prediction = predict(old, &new, linter);
+                free_xml_trees(old.iter().chain(&new));
+                Some((*id, prediction?))
+            },
+        );
         let predictions: Predictions = reports.into_iter().flatten().collect();
 
         let unpredicted = omission::without_old_files(&self.review);

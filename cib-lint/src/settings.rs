@@ -7,6 +7,8 @@ mod drill;
 pub(crate) mod files;
 mod keys;
 pub(crate) mod values;
+#[cfg(feature = "cli")]
+pub(crate) mod weakening;
 
 use std::path::{Path, PathBuf};
 
@@ -103,23 +105,15 @@ impl Settings {
         let mut included = std::mem::take(&mut standard.included);
         included.extend(bases.iter().map(|base| base.path.clone()));
         let mut settings = Self {
-            source: checks::masked(&own.source, standard.checks_in(&own.path)),
             config: Config {
                 checks: standard.checks.clone(),
                 overrides: std::mem::take(&mut standard.overrides),
                 ..Config::default()
             },
-            select: Vec::new(),
-            ignore: Vec::new(),
-            agents: Vec::new(),
-            exclude: Exclusions::default(),
-            fail_on: None,
-            strict: false,
-            baseline: None,
-            known_cases: Vec::new(),
             included,
             check_hashes: std::mem::take(&mut standard.hashes),
             chain: files.iter().rev().map(|file| file.as_chained()).collect(),
+            ..Self::empty(checks::masked(&own.source, standard.checks_in(&own.path)))
         };
 
         for (file, added_checks) in files.iter().zip(standard.checks_by_settings_file()) {
@@ -136,6 +130,25 @@ impl Settings {
         let severities = &mut settings.config.severities;
         severities.stable_sort_by_key(|(choice, _)| matches!(choice, RuleSelector::Rule(_)));
         Ok(settings)
+    }
+
+    /// Returns the settings of a file without keys.
+    pub(crate) fn empty(source: SourceFile) -> Self {
+        Self {
+            source,
+            config: Config::default(),
+            select: Vec::new(),
+            ignore: Vec::new(),
+            agents: Vec::new(),
+            exclude: Exclusions::default(),
+            fail_on: None,
+            strict: false,
+            baseline: None,
+            known_cases: Vec::new(),
+            included: Vec::new(),
+            check_hashes: Vec::new(),
+            chain: Vec::new(),
+        }
     }
 
     /// Applies the keys of a file that are not part of the [`Config`].
@@ -158,7 +171,7 @@ impl Settings {
             };
         }
         if let Some(path) = &keys.baseline {
-            self.baseline = Some(folder.join(path));
+            self.baseline = Some(baseline_in(folder, path.as_ref()));
         }
         self.strict = keys.strict.unwrap_or(self.strict);
         file.replace(&mut self.fail_on, keys.fail_on.as_ref(), severity)?;
@@ -204,9 +217,28 @@ impl Settings {
         }
     }
 
-    /// Returns the path of the [`Baseline`](crate::linter::suppress::baseline::Baseline) that the command applies.
+    /// Returns the path of the [`Baseline`](crate::linter::suppress::baseline::Baseline) that the command applies, or its git revision.
     pub fn baseline(&self) -> Option<&Path> {
         self.baseline.as_deref()
+    }
+}
+
+/// Returns the value of `baseline` as the flag takes it. A path is relative to the folder of the settings, and a revision is not.
+fn baseline_in(folder: &Path, value: &Path) -> PathBuf {
+    let path = folder.join(value);
+    if path.exists()
+        || value
+            .extension()
+            .is_some_and(|extension| extension == "json")
+    {
+        return path;
+    }
+    match value.to_str().and_then(|value| value.split_once(':')) {
+        // Without such a file here, git looks for the path from the root of the repository.
+        Some((revision, file)) if folder.join(file).exists() => {
+            format!("{revision}:{}", folder.join(file).display()).into()
+        }
+        _ => value.to_owned(),
     }
 }
 

@@ -3,7 +3,9 @@
 const CHECKS: [&str; 4] = ["fencing", "self-fencing", "connections", "quorum"];
 
 /// The starts of a result line, each with its exit status.
-const RESULTS: [(&str, i32); 6] = [
+const RESULTS: [(&str, i32); 8] = [
+    ("Did not fail", 0),
+    ("Passed with a ", 0),
     ("Passed: ", 0),
     ("No errors ", 0),
     ("No new ", 0),

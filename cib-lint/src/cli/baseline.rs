@@ -1,13 +1,14 @@
 //! `--baseline`: an earlier JSON report, an earlier configuration in any form that cib-lint checks, or a git revision.
 
 mod copies;
+mod old_settings;
 
 use std::collections::HashMap;
 use std::io;
 use std::path::{Path, PathBuf};
 
 use cib_model::SourceFile;
-use cib_model::input::SourceError;
+use cib_model::input::{FileKind, SourceError};
 
 use super::args::LintArgs;
 use super::input::{self, Extent, Inputs, SkippedCopy};
@@ -129,7 +130,23 @@ fn apply(
             copies::restore(inputs, checked);
         }
     }
+    let mut settings = Vec::new();
+    for file in files
+        .iter()
+        .filter(|file| uses[file.scope] && file.cluster.is_some())
+    {
+        let (name, own) = (file.source.name(), &scopes[file.scope]);
+        settings.extend(match (&in_git, &old) {
+            _ if own.args.settings.no_config || !FileKind::is_read_as_cib(&file.source) => None,
+            (Some(in_git), _) => old_settings::in_revision(in_git, Path::new(name), own),
+            (None, Old::Folder(_)) => name_in_baseline(name, path, scope)
+                .and_then(|old| old_settings::in_folder(Path::new(&old), own)),
+            (None, _) => None,
+        });
+    }
     let baseline = reader.lint(old, in_git.as_ref())?;
+    run.not_checked_mut()
+        .extend(old_settings::cautions(settings));
     for (copy, original) in changed {
         copies::record(copy, original.as_deref(), skipped, run.not_checked_mut());
     }

@@ -62,6 +62,18 @@ pub(super) struct ReportData {
     pub(super) author: Option<String>,
 }
 
+impl ReportData {
+    /// Returns the summary of the change, if there is a baseline.
+    pub(super) fn change(&self) -> Option<render::ChangeSummary<'_>> {
+        let outcome = self.review.stated_outcome();
+        Some(render::ChangeSummary::new(
+            &self.review,
+            self.predictions.as_ref()?,
+            outcome,
+        ))
+    }
+}
+
 /// Writes the report to a stream.
 pub(super) fn write_report(
     stream: Stream,
@@ -166,7 +178,13 @@ fn write_as(
     let sources = &reported.sources;
     match format {
         // This is `--format text`.
-        Format::Fancy => render::fancy_review(review, sources, text_options, out),
+        Format::Fancy => render::fancy_change(
+            review,
+            reported.change().as_ref(),
+            sources,
+            text_options,
+            out,
+        ),
         Format::Concise => render::concise_review(review, out),
         Format::Json => render::json_with_fixes(review, reported.fixes.as_deref(), out),
         Format::Sarif | Format::Github | Format::Gitlab => {

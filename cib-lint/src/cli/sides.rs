@@ -146,7 +146,7 @@ impl RevisionFiles {
         };
         // A folder, a link, a playbook or a part of a cluster can lead to other files of the repository.
         let rest = if paths.iter().all(stands_alone) {
-            Rest::Nothing
+            Rest::Settings
         } else {
             Rest::Everything
         };
@@ -171,7 +171,7 @@ impl RevisionFiles {
             && !input::is_playbook_or_yaml(path)
             && path.extension().is_none_or(|extension| extension != "crm")
         {
-            Rest::Nothing
+            Rest::Settings
         } else {
             Rest::Everything
         };
@@ -261,6 +261,16 @@ impl RevisionFiles {
     /// Returns the copy of the first path.
     pub(super) fn first_path(&self) -> Option<&Path> {
         Some(&self.paths.first()?.0)
+    }
+
+    /// Returns the path in the copy for one in the working tree. `None` if that is outside the repository.
+    pub(super) fn copy_of(&self, path: &Path) -> Option<PathBuf> {
+        Some(self.checkout.root.join(self.revision.path_of(path)?))
+    }
+
+    /// Returns whether a path is in the copy.
+    pub(super) fn contains(&self, path: &Path) -> bool {
+        path.starts_with(&self.checkout.root)
     }
 
     /// Returns the name that a file of the other side has here, if it has been renamed since.

@@ -75,15 +75,35 @@ impl DiffReport {
         concerns.extend(self.lost_fallbacks());
         concerns.extend(self.side_effects());
         concerns.extend(self.other_consequences());
-        for node in self.fenced_new_nodes() {
-            let message = format!(
-                "this change adds node {}, which Pacemaker fences unless it is started first",
-                quote_value(&node)
-            );
-            concerns.push(Concern {
-                nodes: vec![node],
-                ..Concern::new(message)
-            });
+        concerns.extend(self.node_concerns());
+        concerns
+    }
+
+    /// Describes the added and the removed nodes, which need further steps in a certain order.
+    fn node_concerns(&self) -> Vec<Concern> {
+        let fenced = self.fenced_new_nodes();
+        let concern = |node: &String, verb: &str, remark: &str| Concern {
+            nodes: vec![node.clone()],
+            ..Concern::new(format!(
+                "this change {verb} node {}, {remark}",
+                quote_value(node)
+            ))
+        };
+        let mut concerns = Vec::new();
+        for node in &self.services.added_nodes {
+            let remark = if fenced.contains(node) {
+                "which Pacemaker fences unless it is started first"
+            } else {
+                "which needs its fence device before it joins"
+            };
+            concerns.push(concern(node, "adds", remark));
+        }
+        for node in &self.services.removed_nodes {
+            concerns.push(concern(
+                node,
+                "removes",
+                "which must be stopped before you apply it",
+            ));
         }
         concerns
     }

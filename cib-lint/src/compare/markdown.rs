@@ -20,7 +20,7 @@ pub(crate) fn with_title(title: &str, report: &DiffReport, out: &mut dyn Write) 
         inline(title),
         rows::summary(report)
     )?;
-    list("Warning", report.warnings.iter().cloned(), out)?;
+    list("Caution", report.warnings.iter().cloned(), out)?;
     list("Afterwards", rows::outages(report).into_iter(), out)?;
     if !report.changes.is_empty() {
         changes(report, out)?;

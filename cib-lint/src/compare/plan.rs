@@ -126,7 +126,7 @@ fn describe_changes(report: &DiffReport, cluster: &Identity) -> Vec<String> {
         cluster.describe().unwrap_or_else(|| name(&report.old))
     ));
     for warning in &report.warnings {
-        lines.extend(wrap_words(&format!("Warning: {warning}."), WIDTH));
+        lines.extend(wrap_words(&format!("Caution: {warning}."), WIDTH));
     }
     lines.push("Changes:".to_owned());
 

@@ -16,7 +16,7 @@ const MIN_REASON_WIDTH: usize = 30;
 pub fn text(report: &DiffReport, color: bool, width: usize, out: &mut dyn Write) -> io::Result<()> {
     let mut page = Page::new(color, width);
     for warning in &report.warnings {
-        page.item("", 2, &format!("Warning: {}.", line(warning)), Style::Bad);
+        page.item("", 2, &format!("Caution: {}.", line(warning)), Style::Bad);
         page.blank_line();
     }
 

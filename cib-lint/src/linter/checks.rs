@@ -96,7 +96,7 @@ impl Check {
                     selected
                         .gap
                         .clone()
-                        .unwrap_or_else(|| format!("it selects no {}", selection.family)),
+                        .unwrap_or_else(|| format!("it selects no {}; if the check is optional, add `where.count = {{ min = 1 }}` to it", selection.family)),
                 );
             } else if requirement.setting.is_of_object() {
                 outcome

@@ -192,12 +192,22 @@ impl Config {
 
     /// Returns all allows, each with its expiry if that keeps it from accepting anything now.
     pub(crate) fn all_allows(&self) -> impl Iterator<Item = (&Allow, Option<Expiry>)> {
+        let has_ended = |expiry: &Expiry| !self.now.is_some_and(|now| expiry.includes(now));
+        let allows = self.allows_with_last_days();
+        allows.map(move |(allow, expiry)| (allow, expiry.filter(has_ended)))
+    }
+
+    /// Returns the same allows as [`all_allows`](Self::all_allows), each with its expiry if it has one.
+    pub(crate) fn allows_with_last_days(&self) -> impl Iterator<Item = (&Allow, Option<Expiry>)> {
         let permanent = self.allows.iter().map(|allow| (allow, None));
-        let expiring = self.expiring_allows.iter().map(|(allow, expiry)| {
-            let is_valid = self.now.is_some_and(|now| expiry.includes(now));
-            (allow, (!is_valid).then_some(*expiry))
-        });
-        permanent.chain(expiring)
+        let expiring = self.expiring_allows.iter();
+        permanent.chain(expiring.map(|(allow, expiry)| (allow, Some(*expiry))))
+    }
+
+    /// Returns the severity that these settings give to all findings of a rule.
+    pub(crate) fn configured_severity(&self, rule: &Rule) -> Option<Severity> {
+        let mut overrides = self.severities.iter().rev();
+        Some(overrides.find(|(choice, _)| choice.covers(rule))?.1)
     }
 
     /// Returns the release of Pacemaker that the cluster will be upgraded to.

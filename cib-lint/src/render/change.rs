@@ -1,4 +1,4 @@
-//! The summary of a change in Markdown, for a pull request: one section for each cluster that it touches.
+//! The summary of a change: a headline, and one section for each cluster that it touches. Markdown has it all, for a pull request.
 
 mod headline;
 
@@ -20,11 +20,13 @@ use crate::report::core_outcome::Words;
 use crate::report::core_status::Status;
 use crate::report::gate::Gate;
 use crate::report::ids::ClusterId;
-use crate::report::not_checked::{Cause, NotChecked};
+use crate::report::not_checked::{Cause, NotChecked, Topic};
 use crate::report::outcome::Outcome;
 use crate::run::ReviewedChange;
 use crate::text::markdown::{MAX_COMMENT_BYTES, inline, shorten};
-use crate::text::phrases::count;
+use crate::text::phrases::{count, first_clause};
+#[cfg(feature = "cli")]
+use crate::text::sanitize::plain;
 
 /// Writes whether a change passes the gate, and for its cluster the core checks before and after, the new findings, and what
 /// applying it does.
@@ -37,6 +39,108 @@ pub fn markdown_change(change: &ReviewedChange, gate: Gate, out: &mut dyn Write)
     )
 }
 
+/// The clusters of a [`ChangeSummary`], each with what the change does to it.
+#[cfg(feature = "cli")]
+pub(crate) type Changed = BTreeMap<ClusterId, Option<String>>;
+
+/// What a change does to each cluster that it touches.
+pub(crate) struct ChangeSummary<'r> {
+    /// A text such as "passed: `web`: restarts `vip`".
+    headline: String,
+    /// The clusters that have changed, have something new, or decide the exit status. The worst is first.
+    sections: Vec<Section<'r>>,
+    /// The findings and entries of settings and unreadable files, which have no cluster.
+    problems: Vec<Problem<'r>>,
+    entries: Vec<&'r NotChecked>,
+}
+
+impl<'r> ChangeSummary<'r> {
+    pub(crate) fn new(review: &'r Review, predictions: &'r Predictions, outcome: Outcome) -> Self {
+        let mut findings: BTreeMap<Option<ClusterId>, Vec<Problem<'_>>> = BTreeMap::new();
+        for problem in by_urgency(problems(&review.report)) {
+            let clusters = problem.first.clusters();
+            for id in clusters {
+                findings.entry(Some(*id)).or_default().push(problem.clone());
+            }
+            if clusters.is_empty() {
+                findings.entry(None).or_default().push(problem);
+            }
+        }
+        let mut entries: BTreeMap<Option<ClusterId>, Vec<&NotChecked>> = BTreeMap::new();
+        for entry in review.unreported() {
+            if entry.cause.severity() > Severity::Info || is_gap(entry) {
+                entries.entry(entry.cluster).or_default().push(entry);
+            }
+        }
+
+        let results = review.core_checks();
+        let mut sections = Vec::new();
+        for results in results.chunk_by(|one, next| one.cluster == next.cluster) {
+            let id = results[0].cluster;
+            let own = entries.remove(&Some(id)).unwrap_or_default().into_iter();
+            let (omissions, own) = own.partition(|entry| is_gap(entry));
+            let is_strict = outcome == Outcome::Incomplete && review.main_file(id).gate.strict;
+            let section = Section {
+                review,
+                results: results.to_vec(),
+                problems: findings.remove(&Some(id)).unwrap_or_default(),
+                entries: own,
+                omissions,
+                prediction: predictions.get(&id),
+                undecided: is_strict
+                    .then(|| first_undecided(review, results))
+                    .flatten(),
+            };
+            if section.is_touched() {
+                sections.push(section);
+            }
+        }
+
+        let problems: Vec<_> = findings.into_values().flatten().collect();
+        let entries: Vec<_> = entries.into_values().flatten().collect();
+        sections.sort_by_cached_key(|section| section.news().0);
+        Self {
+            headline: headline::headline(review, outcome, &sections, &problems, &entries),
+            sections,
+            problems,
+            entries,
+        }
+    }
+
+    /// Returns the headline as the last line of a report, such as "Passed: `web`: restarts `vip`".
+    #[cfg(feature = "cli")]
+    pub(crate) fn last_line(&self) -> String {
+        // In Markdown, "is incomplete" follows the name of the program.
+        let (first, rest) = self.headline.trim_start_matches("is ").split_at(1);
+        first.to_uppercase() + &plain(rest)
+    }
+
+    #[cfg(feature = "cli")]
+    pub(crate) fn clusters(&self) -> Changed {
+        let sections = self.sections.iter();
+        sections
+            .map(|section| (section.results[0].cluster, section.news().1))
+            .collect()
+    }
+}
+
+/// Names the first check of a cluster that was not decided, as in "the quorum check".
+fn first_undecided(review: &Review, results: &[CoreResult]) -> Option<String> {
+    if let Some(result) = results
+        .iter()
+        .find(|result| result.outcome.status == Status::NotChecked)
+    {
+        return Some(format!("the {} check", Words::of(result.check).id));
+    }
+    let mut entries = review.not_checked.iter();
+    let entry =
+        entries.find(|entry| entry.cluster == Some(results[0].cluster) && entry.is_undecided())?;
+    Some(match entry.cause {
+        Cause::Check => first_clause(&entry.message).to_owned(),
+        _ => "a rule that has given up".to_owned(),
+    })
+}
+
 /// Like [`markdown_change`], for any number of clusters.
 pub(crate) fn change_summary(
     review: &Review,
@@ -44,55 +148,29 @@ pub(crate) fn change_summary(
     outcome: Outcome,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    // Settings and unreadable files have no cluster.
-    let mut findings: BTreeMap<Option<ClusterId>, Vec<Problem<'_>>> = BTreeMap::new();
-    for problem in by_urgency(problems(&review.report)) {
-        let clusters = problem.first.clusters();
-        for id in clusters {
-            findings.entry(Some(*id)).or_default().push(problem.clone());
-        }
-        if clusters.is_empty() {
-            findings.entry(None).or_default().push(problem);
-        }
-    }
-    let mut entries: BTreeMap<Option<ClusterId>, Vec<&NotChecked>> = BTreeMap::new();
-    for entry in review.unreported() {
-        if entry.cause.severity() > Severity::Info || is_gap(entry) {
-            entries.entry(entry.cluster).or_default().push(entry);
-        }
-    }
-
-    let results = review.core_checks();
-    let mut sections = Vec::new();
-    for results in results.chunk_by(|one, next| one.cluster == next.cluster) {
-        let id = results[0].cluster;
-        let own = entries.remove(&Some(id)).unwrap_or_default().into_iter();
-        let (omissions, own) = own.partition(|entry| is_gap(entry));
-        let section = Section {
-            review,
-            results,
-            problems: findings.remove(&Some(id)).unwrap_or_default(),
-            entries: own,
-            omissions,
-            prediction: predictions.get(&id),
-        };
-        if section.is_touched() {
-            sections.push(section);
-        }
-    }
-
-    let problems: Vec<_> = findings.into_values().flatten().collect();
-    let entries: Vec<_> = entries.into_values().flatten().collect();
-    sections.sort_by_cached_key(|section| section.news().0);
-    let title = headline::headline(review, outcome, &sections, &problems, &entries);
-    writeln!(out, "### cib-lint {}", inline(&title))?;
+    let ChangeSummary {
+        headline,
+        sections,
+        problems,
+        entries,
+    } = ChangeSummary::new(review, predictions, outcome);
+    writeln!(out, "### cib-lint {}", inline(&headline))?;
 
     let mut others = Vec::new();
     if !problems.is_empty() || !entries.is_empty() {
         writeln!(others, "\n#### Other files")?;
         write_findings(&problems, &entries, None, &mut others)?;
-        shorten(&mut others, MAX_COMMENT_BYTES / 4);
     }
+    let expiring = review
+        .not_checked
+        .iter()
+        .filter(|entry| entry.topic == Topic::Expiry);
+    labelled(
+        "Soon",
+        &Vec::from_iter(expiring.map(ToString::to_string)),
+        &mut others,
+    )?;
+    shorten(&mut others, MAX_COMMENT_BYTES / 4);
     write_sections(&sections, MAX_COMMENT_BYTES - others.len(), out)?;
     out.write_all(&others)
 }
@@ -145,13 +223,15 @@ fn write_sections(
 struct Section<'r> {
     review: &'r Review,
     /// The four core checks.
-    results: &'r [CoreResult],
+    results: Vec<CoreResult>,
     problems: Vec<Problem<'r>>,
-    /// The warnings about the change, and the input that could not be read.
+    /// The cautions about the change, and the input that could not be read.
     entries: Vec<&'r NotChecked>,
     /// The entries about effects that are not predicted.
     omissions: Vec<&'r NotChecked>,
     prediction: Option<&'r DiffReport>,
+    /// The check that makes the run incomplete, because of `--strict`.
+    undecided: Option<String>,
 }
 
 impl Section<'_> {
@@ -180,6 +260,7 @@ impl Section<'_> {
 
     fn is_touched(&self) -> bool {
         self.prediction.is_some()
+            || self.undecided.is_some()
             || !self.problems.is_empty()
             || !self.entries.is_empty()
             || self
@@ -215,7 +296,7 @@ impl Section<'_> {
     fn write_checks(&self, out: &mut dyn Write) -> io::Result<()> {
         let mut changed = Vec::new();
         let mut open = Vec::new();
-        for result in self.results {
+        for result in &self.results {
             let (name, now) = (Words::of(result.check).id, result.outcome.label());
             match self.before(result) {
                 Some(before) if self.has_changed(result) => {
@@ -248,7 +329,7 @@ impl Section<'_> {
     }
 }
 
-/// Writes the new findings, the warnings, and what was not read or checked. A place in the `main_file` needs only its line.
+/// Writes the new findings, the cautions, and what was not read or checked. A place in the `main_file` needs only its line.
 fn write_findings(
     problems: &[Problem<'_>],
     entries: &[&NotChecked],
@@ -276,17 +357,17 @@ fn write_findings(
     }
     labelled_markup("New", &lines, out)?;
 
-    let (mut warnings, mut unread, mut omitted) = (Vec::new(), Vec::new(), Vec::new());
+    let (mut cautions, mut unread, mut omitted) = (Vec::new(), Vec::new(), Vec::new());
     for entry in entries {
         let text = entry.message_and_help();
         match (is_gap(entry), entry.position) {
             (true, Some(position)) => omitted.push(format!("line {}: {text}", position.line)),
             (true, None) => omitted.push(text),
-            (false, _) if entry.cause == Cause::Regression => warnings.push(text),
+            (false, _) if entry.cause == Cause::Regression => cautions.push(text),
             (false, _) => unread.push(entry.to_string()),
         }
     }
-    labelled("Warning", &warnings, out)?;
+    labelled("Caution", &cautions, out)?;
     labelled("Not read", &unread, out)?;
     labelled("Not checked", &omitted, out)
 }

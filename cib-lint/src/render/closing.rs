@@ -4,6 +4,7 @@ use cib_rules::Severity;
 use cib_rules::internal::{CoreCheck, Words};
 use foldhash::HashSet;
 
+use super::change::Changed;
 use super::common::core_rows::{self, Row};
 use super::common::fragments::Fragments;
 use super::common::problems::{Problem, by_urgency, causes};
@@ -29,9 +30,9 @@ const MAX_HELPS: usize = 5;
 const MAX_REPEATED: usize = 60;
 
 /// Returns the omissions, and the notes that the rows of the core checks do not replace.
-pub(super) fn notes(review: &Review, rows: &[Row]) -> Vec<String> {
+pub(super) fn notes(review: &Review, rows: &[Row], changed: Option<&Changed>) -> Vec<String> {
     let mut lines = omission_lines(review);
-    lines.extend(note_lines(review, rows, &Fragments::of(review)));
+    lines.extend(note_lines(review, rows, &Fragments::of(review), changed));
     lines
 }
 
@@ -42,7 +43,11 @@ fn omission_lines(review: &Review) -> Vec<String> {
 
 /// Returns the notes and the lines with which a log ends. Its lines are not wrapped, so that they can be searched.
 /// `follows_concise` tells whether the log has each finding on a line of its own, and without help.
-pub(crate) fn log_ending(review: &Review, follows_concise: bool) -> (Vec<String>, Vec<String>) {
+pub(crate) fn log_ending(
+    review: &Review,
+    follows_concise: bool,
+    changed: Option<&Changed>,
+) -> (Vec<String>, Vec<String>) {
     let rows = core_rows::rows(review);
     let mut lines = Vec::new();
     if follows_concise {
@@ -56,7 +61,7 @@ pub(crate) fn log_ending(review: &Review, follows_concise: bool) -> (Vec<String>
         lines.extend(check_lines(&rows, false, None));
     }
     lines.push(result_line(review));
-    let notes = note_lines(review, &rows, &Fragments::of(review));
+    let notes = note_lines(review, &rows, &Fragments::of(review), changed);
     (first_notes(review, &notes), lines)
 }
 
@@ -145,7 +150,7 @@ pub(crate) fn not_checked_lines(review: &Review) -> Vec<String> {
         .chunk_by(|one, next| one.text == next.text)
         .partition(|alike| alike[0].name == Words::of(CoreCheck::Quorum).id);
     let mut lines: Vec<_> = urgent.into_iter().map(common_line).collect();
-    lines.extend(note_lines(review, &rows, &fragments));
+    lines.extend(note_lines(review, &rows, &fragments, None));
     lines.extend(usual.into_iter().map(common_line));
     first_notes(review, &lines)
 }
@@ -182,7 +187,13 @@ fn common_line(rows: &[Row]) -> String {
     format!("not checked: {}: {}", names.join(", "), rows[0].text)
 }
 
-fn note_lines(review: &Review, rows: &[Row], fragments: &Fragments) -> Vec<String> {
+/// With the `changed` clusters of a review, leaves out the notes about the others.
+fn note_lines(
+    review: &Review,
+    rows: &[Row],
+    fragments: &Fragments,
+    changed: Option<&Changed>,
+) -> Vec<String> {
     let mut lines = Vec::new();
     let main_files = main_files(review);
     lines.extend(
@@ -193,6 +204,12 @@ fn note_lines(review: &Review, rows: &[Row], fragments: &Fragments) -> Vec<Strin
 
     let mut entries = review.not_checked.clone();
     entries.retain(|entry| !fragments.cover_entry(entry));
+    if let Some(changed) = changed.filter(|_| main_files.len() > 1) {
+        // Once an allow has expired, it fails the reviews of all clusters.
+        entries.retain(|entry| {
+            entry.topic == Topic::Expiry || entry.cluster.is_none_or(|id| changed.contains_key(&id))
+        });
+    }
 
     for note in lines::notes(&entries) {
         if rows.iter().any(|row| replaces(row, &note)) {

@@ -9,6 +9,7 @@ use cib_model::internal::StableSort as _;
 use cib_rules::{Safety, Severity};
 use excerpt::Excerpts;
 
+use super::change::{ChangeSummary, Changed};
 use super::closing;
 use super::common::core_rows;
 use super::common::fix_line::fix_line;
@@ -66,6 +67,17 @@ impl From<TerminalOptions> for TextOptions {
 pub fn fancy_review(
     review: &Review,
     sources: &[SourceFile],
+    options: TextOptions,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    fancy_change(review, None, sources, options, out)
+}
+
+/// Like [`fancy_review`]. With the summary of a change, lists only its clusters, and ends with its headline.
+pub(crate) fn fancy_change(
+    review: &Review,
+    change: Option<&ChangeSummary<'_>>,
+    sources: &[SourceFile],
     mut options: TextOptions,
     out: &mut dyn Write,
 ) -> io::Result<()> {
@@ -80,6 +92,7 @@ pub fn fancy_review(
     };
     let view = TerminalView {
         problems: by_urgency(problems),
+        changed: change.map(ChangeSummary::clusters),
         options,
     };
 
@@ -88,12 +101,16 @@ pub fn fancy_review(
     }
     view.write_clusters(review, out)?;
     view.write_findings(sources, out)?;
-    view.write_ending(review, out)
+    view.write_ending(review, out)?;
+    // Scripts and people read this line alone, so it is not wrapped.
+    change.map_or(Ok(()), |change| writeln!(out, "{}", change.last_line()))
 }
 
 /// A report as the terminal shows it.
 struct TerminalView<'r> {
     problems: Vec<Problem<'r>>,
+    /// With a baseline, the clusters to list, each with what the change does to it.
+    changed: Option<Changed>,
     options: TextOptions,
 }
 
@@ -107,7 +124,7 @@ impl TerminalView<'_> {
         notes.extend(suppressed_note(review));
         notes.extend(profile_notes(review));
         let rows = core_rows::rows(review);
-        notes.extend(closing::notes(review, &rows));
+        notes.extend(closing::notes(review, &rows, self.changed.as_ref()));
         for note in &notes {
             writeln!(out, "{}", self.wrap(0, note))?;
         }
@@ -234,13 +251,26 @@ impl TerminalView<'_> {
     }
 
     fn write_clusters(&self, review: &Review, out: &mut dyn Write) -> io::Result<()> {
-        let rows = fleet::rows(review);
-        if rows.is_empty() {
-            return Ok(());
+        let mut rows = fleet::rows_with_ids(review);
+        let all = rows.len();
+        if let Some(changed) = &self.changed {
+            rows.retain(|(id, _)| changed.contains_key(id));
+        }
+        match rows.len() {
+            0 => return Ok(()),
+            listed if listed == all => writeln!(out, "{all} clusters, worst first")?,
+            listed => writeln!(
+                out,
+                "{listed} of {all} clusters, worst first; the others are as before"
+            )?,
         }
 
-        writeln!(out, "{} clusters, worst first", rows.len())?;
-        for [name, file, release, fencing, findings, first] in rows {
+        for (id, [name, file, release, fencing, findings, first]) in rows {
+            let news = self
+                .changed
+                .as_ref()
+                .and_then(|changed| changed[&id].clone());
+            let first = news.unwrap_or(first);
             writeln!(
                 out,
                 "{}",
@@ -275,7 +305,6 @@ impl TerminalView<'_> {
         writeln!(out, "{}", self.wrap(0, &advice))
     }
 
-    /// Sanitizes and wraps a text, with a hanging indent.
     fn write_advice(&self, finding: &ReportedFinding, out: &mut dyn Write) -> io::Result<()> {
         let Some(list) = finding.advice_list() else {
             // The advice of a rule can have further lines.
@@ -299,6 +328,7 @@ impl TerminalView<'_> {
         }
     }
 
+    /// Sanitizes and wraps a text, with a hanging indent.
     fn wrap(&self, indent: usize, text: &str) -> String {
         " ".repeat(indent) + &wrap(&plain(text), indent + 2, self.options.terminal.width)
     }

@@ -155,6 +155,8 @@ struct JsonVerdict<'a> {
 #[derive(Serialize)]
 struct JsonAllowed<'a> {
     reason: &'a str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    expires: Option<&'a str>,
     #[serde(flatten)]
     finding: JsonFinding<'a>,
 }
@@ -311,6 +313,7 @@ impl<'a> JsonReport<'a> {
         for (file, finding, reason) in review.report.accepted() {
             allowed.push(JsonAllowed {
                 reason,
+                expires: finding.accepted_until(),
                 finding: JsonFinding::in_file(finding, file),
             });
         }

@@ -73,6 +73,9 @@ fn write_accepted(review: &Review, out: &mut dyn Write) -> io::Result<()> {
             inline(&finding.message),
             finding.rule.id,
             inline(reason)
+                + &finding
+                    .accepted_until()
+                    .map_or_default(|day| format!(" (until {day})"))
         )?;
     }
     Ok(())

@@ -99,6 +99,14 @@ impl ReportedFinding {
         self.is_fix_unverified
     }
 
+    /// Returns the last day on which the finding is accepted, if its allow has one.
+    pub(crate) fn accepted_until(&self) -> Option<&str> {
+        match &self.state {
+            State::Accepted { expires, .. } => expires.as_deref(),
+            _ => None,
+        }
+    }
+
     pub(crate) fn is_open(&self) -> bool {
         self.state == State::Open
     }

@@ -71,8 +71,8 @@ pub enum Cause {
     Assumed,
     /// A rule gave up, for example because the cluster is too large to simulate.
     Rule,
-    /// A node, a service or a core check has become worse or unknown since the baseline, and no open finding reports that. All
-    /// formats show this as a warning.
+    /// A node, a service or a core check has become worse or unknown since the baseline, and no open finding reports that. Text
+    /// calls this a caution. Formats with levels show it as a warning.
     Regression,
 }
 
@@ -115,6 +115,10 @@ pub(crate) enum Topic {
     Accepted,
     /// The objects that an allow accepts without naming them.
     WiderAllow,
+    /// An allow in its last days.
+    Expiry,
+    /// The checks that the new settings of a change no longer make or enforce.
+    WeakerSettings,
     /// An effect that a review never predicts, such as that of a changed `corosync.conf`. It does not affect the outcome.
     Unpredicted,
     /// The effect of any change, because the baseline is a saved report. A terminal does not repeat this in every run.
@@ -257,6 +261,11 @@ impl NotChecked {
         )
     }
 
+    /// Returns whether the entry stands for a check that has no answer.
+    pub(crate) fn is_undecided(&self) -> bool {
+        self.cause == Cause::Check || matches!(self.topic, Topic::NewerRelease | Topic::Limit)
+    }
+
     /// Returns whether the cluster may differ from what the rules saw, and the user has not accepted that.
     pub(crate) fn leaves_cluster_open(&self) -> bool {
         match self.cause {
@@ -269,6 +278,7 @@ impl NotChecked {
     pub(crate) fn label(&self) -> Option<&'static str> {
         match self.cause {
             _ if self.omission().is_some() => Some("not checked"),
+            _ if self.topic == Topic::Expiry => Some("note"),
             Cause::Input | Cause::Skipped | Cause::Regression => None,
             Cause::Syntax => Some("could not be read"),
             Cause::Assumed => Some("assumed"),
@@ -310,7 +320,7 @@ impl fmt::Display for NotChecked {
             f.write_str(": ")?;
         }
         if self.cause == Cause::Regression {
-            f.write_str("warning: ")?;
+            f.write_str("caution: ")?;
         }
         f.write_str(&self.text())
     }

@@ -11,6 +11,8 @@ pub(crate) enum State {
     Accepted {
         /// Secrets are redacted.
         reason: String,
+        /// The last day of the allow, such as `2027-03-31`.
+        expires: Option<String>,
         /// The number of findings that were accepted before it in the same lint.
         position: usize,
     },

@@ -53,7 +53,8 @@ pub(crate) struct Checkout {
 /// What a checkout has besides the named files.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Rest {
-    Nothing,
+    /// The TOML files, which can be settings.
+    Settings,
     /// All other files. Those in Git LFS stay pointers, because a build may have no access to its server.
     Everything,
 }
@@ -217,7 +218,9 @@ impl Revision {
             .collect();
         let existing: Vec<_> = listed
             .split_terminator('\0')
-            .filter(|file| wanted.contains(file))
+            .filter(|file| {
+                wanted.contains(file) || Path::new(file).extension().is_some_and(|it| it == "toml")
+            })
             .collect();
 
         let prefix = format!("--prefix={}/", root.display());
@@ -227,7 +230,7 @@ impl Revision {
                 with_own_index(&["checkout-index", &prefix, "--force", "--"], batch, "0").map(drop)
             })
         };
-        if rest == Rest::Nothing {
+        if rest == Rest::Settings {
             write_named()?;
         }
         // A link can lead to any other file.

@@ -26,6 +26,7 @@ pub const MAINTENANCE_MODE_LEFT_ON: &str = cluster_options::maintenance_mode_lef
 pub const NODE_IN_MAINTENANCE: &str = nodes::node_in_maintenance::RULE.id;
 pub const NODE_IN_STANDBY: &str = nodes::node_in_standby::RULE.id;
 pub const NO_FENCE_DEVICE: &str = fencing::missing::no_fence_device::RULE.id;
+pub const COROSYNC_NODE_NOT_IN_CIB: &str = corosync::corosync_node_not_in_cib::RULE.id;
 pub const NODE_NOT_IN_COROSYNC: &str = corosync::node_not_in_corosync::RULE.id;
 pub const NODE_UNCLEAN: &str = status::node_unclean::RULE.id;
 pub const NODE_WITHOUT_FENCING: &str = fencing::missing::node_without_fencing::RULE.id;

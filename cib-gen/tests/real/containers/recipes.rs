@@ -37,6 +37,33 @@ fn follow(lab: &Lab, steps: &[Step]) -> String {
     printed
 }
 
+/// The number of steps with actions after which "Add a guest" says that the user can commit.
+const COMMIT: usize = 3;
+
+/// Saves the files of the cluster in a folder, as for a commit.
+fn export(lab: &Lab, name: &str) {
+    let folder = format!("/root/exports/{name}");
+    let save = format!(
+        "mkdir -p {folder} && cibadmin --query >{folder}/cib.xml && cp /etc/corosync/corosync.conf {folder}"
+    );
+    lab.run(FIRST, &save);
+}
+
+/// Exports the cluster, and asserts that this passes a review against each earlier export with a caution.
+fn review(lab: &Lab, earlier: &[&str], name: &str) {
+    export(lab, name);
+    for old in earlier {
+        let lint =
+            format!("cib-lint --format text --baseline /root/exports/{old} /root/exports/{name}");
+        let ran = lab.try_run(FIRST, &lint);
+        let headline = ran.stdout.lines().last().unwrap_or_default();
+        assert!(
+            ran.code == 0 && headline.contains("caution"),
+            "{old} to {name}: {ran:?}"
+        );
+    }
+}
+
 #[test]
 #[ignore = "live: needs a cluster"]
 fn recipes_reset_no_node_and_end_with_working_fencing() {
@@ -44,13 +71,19 @@ fn recipes_reset_no_node_and_end_with_working_fencing() {
     let page = Page::read(&lab.site);
     lab.set_up(page.first_specification());
 
+    export(&lab, "two");
     lab.members.push(NEW);
-    let printed = follow(&lab, &page.steps("Add a guest"));
+    let steps = page.steps("Add a guest");
+    follow(&lab, &steps[..COMMIT]);
+    review(&lab, &["two"], "prepared");
+    let printed = follow(&lab, &steps[COMMIT..]);
+    review(&lab, &["two", "prepared"], "three");
     assert!(printed.contains("3 of 3 nodes can be fenced"), "{printed}");
 
     lab.move_service(NEW);
     lab.members.pop();
     follow(&lab, &page.steps("Remove a guest"));
+    review(&lab, &["three"], "two-again");
     let configuration = lab.run(FIRST, "cibadmin --query --scope configuration");
     assert!(!configuration.contains(NEW), "{configuration}");
 

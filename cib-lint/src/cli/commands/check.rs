@@ -126,7 +126,7 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
         print_remarks();
     }
     if is_written && !args.quiet {
-        print_ending(&data.review, &args, stream, !remarks.is_empty());
+        print_ending(&data, &args, stream, !remarks.is_empty());
     }
 
     // Skip the destructors: the process is about to exit.

@@ -55,7 +55,7 @@ pub(super) fn repaired_nodes(changes: &VerdictChanges<'_>) -> Option<Consequence
 pub(crate) fn describe_unknown(names: &[String]) -> Option<String> {
     let list = short_list(names, MAX_NAMES);
     (!names.is_empty())
-        .then(|| format!("warning: after this change, the files do not show the fencing of {list}"))
+        .then(|| format!("caution: after this change, the files do not show the fencing of {list}"))
 }
 
 /// Describes the nodes that can still be fenced, but lose a fencing level, a second device or SBD.

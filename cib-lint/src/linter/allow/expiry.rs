@@ -25,6 +25,11 @@ impl Expiry {
         }
     }
 
+    /// Returns whether this time is in the last two weeks of an allow.
+    pub(crate) fn is_near(self, time: DateTime) -> bool {
+        self.days_since_epoch - Self::on_day_of(time).days_since_epoch < 14
+    }
+
     /// Returns whether an allow is still valid at this time.
     pub(crate) fn includes(self, time: DateTime) -> bool {
         Self::on_day_of(time) <= self

@@ -5,7 +5,7 @@ use crate::report::core_outcome::Words;
 use crate::report::core_status::Status;
 use crate::report::gate::Gate;
 use crate::report::ids::ClusterId;
-use crate::report::not_checked::{Cause, Topic};
+use crate::report::not_checked::Topic;
 use crate::report::outcome::Outcome;
 use crate::report::{FileReport, ReportedFinding};
 
@@ -94,8 +94,7 @@ impl Review {
 
         for entry in &self.not_checked {
             if let Some(cluster) = entry.cluster
-                && (entry.cause == Cause::Check
-                    || matches!(entry.topic, Topic::NewerRelease | Topic::Limit))
+                && entry.is_undecided()
             {
                 undecided.push((cluster, entry.to_string()));
             }

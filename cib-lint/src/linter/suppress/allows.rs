@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 use cib_model::SourceFile;
 use cib_model::secrets::Secrets;
 use cib_model::text::quote_value;
+use cib_model::value::DateTime;
 use cib_rules::finding::Finding;
 use cib_rules::internal::{MACHINE_OF_ANOTHER_CLUSTER, ids};
 use cib_rules::{Rule, Severity, Subject, reading};
@@ -104,7 +105,7 @@ impl Linter {
 
     /// Applies the configured severity override to a finding.
     fn override_severity(&self, finding: &mut ReportedFinding) {
-        if let Some(severity) = self.configured_severity(finding.rule) {
+        if let Some(severity) = self.config().configured_severity(finding.rule) {
             finding.severity = severity;
             finding.effective_severity = severity;
             finding.has_configured_severity = true;
@@ -123,12 +124,6 @@ impl Linter {
         self.override_severity(&mut finding);
         finding
     }
-
-    /// Returns the severity that the settings give to all findings of a rule.
-    fn configured_severity(&self, rule: &Rule) -> Option<Severity> {
-        let mut overrides = self.config().severities.iter().rev();
-        Some(overrides.find(|(choice, _)| choice.covers(rule))?.1)
-    }
 }
 
 /// Matches the findings of one cluster with the allows.
@@ -139,7 +134,9 @@ struct AllowMatcher<'c> {
     index: SettingsIndex<'c>,
     /// The other allows.
     expired: SettingsIndex<'c>,
-    has_clock: bool,
+    /// The expiry of each of `allows`, also if it has not passed.
+    last_days: Vec<Option<Expiry>>,
+    now: Option<DateTime>,
     /// Whether each of `allows` has matched a finding.
     used: Vec<bool>,
     /// The number of accepted findings.
@@ -163,7 +160,11 @@ impl<'c> AllowMatcher<'c> {
             allows,
             index,
             expired,
-            has_clock: config.now.is_some(),
+            last_days: config
+                .allows_with_last_days()
+                .map(|(_, expiry)| expiry)
+                .collect(),
+            now: config.now,
             accepted: 0,
             notes: Vec::new(),
             secrets,
@@ -186,9 +187,13 @@ impl<'c> AllowMatcher<'c> {
                 if setting.is_some() && comment.is_none() {
                     self.note_unnamed_objects(source, finding);
                 }
+                let expires = comment
+                    .is_none()
+                    .then(|| self.last_day(source, finding))
+                    .flatten();
                 let reason = comment.map(|at| &*comment_allows[at].reason).or(setting);
                 if let Some(reason) = reason.or_else(|| self.accept_objects(finding)) {
-                    self.accept(finding, reason);
+                    self.accept(finding, reason, expires);
                 }
                 self.note_expiry(finding);
             }
@@ -210,7 +215,8 @@ impl<'c> AllowMatcher<'c> {
         for mistake in mistakes {
             let mut finding = linter.report_ineffective_allow(mistake, source, &self.secrets);
             if let Some(reason) = self.reason(&finding) {
-                self.accept(&mut finding, reason);
+                let expires = self.last_day(source, &finding);
+                self.accept(&mut finding, reason, expires);
             }
             self.note_expiry(&mut finding);
             file.all_findings.push(finding);
@@ -220,12 +226,51 @@ impl<'c> AllowMatcher<'c> {
         file.sort();
     }
 
-    fn accept(&mut self, finding: &mut ReportedFinding, reason: &str) {
+    fn accept(&mut self, finding: &mut ReportedFinding, reason: &str, expires: Option<Expiry>) {
         finding.state = State::Accepted {
             reason: self.redact(reason),
+            expires: expires.map(|expiry| expiry.to_string()),
             position: self.accepted,
         };
         self.accepted += 1;
+    }
+
+    /// Returns the last day on which the allows accept as much of a finding as today. Adds a note if that day is near.
+    fn last_day(&mut self, source: &SourceFile, finding: &ReportedFinding) -> Option<Expiry> {
+        let of_subject = self.index.covering_subject(finding);
+        let mut groups = vec![of_subject];
+        if groups[0].is_empty() {
+            let objects = finding.objects.affected.iter();
+            groups = objects
+                .map(|object| self.index.covering_object(finding.rule, object))
+                .collect();
+        }
+        // Of the allows for one object, the one that lasts longest counts. Of the objects, the first that is open again.
+        let last_of = |allows: Vec<usize>| {
+            let days = allows.into_iter().map(|at| Some((self.last_days[at]?, at)));
+            days.collect::<Option<Vec<_>>>()?.into_iter().max()
+        };
+        let (expiry, at) = groups.into_iter().filter_map(last_of).min()?;
+
+        if self.now.is_some_and(|now| expiry.is_near(now)) {
+            let (allow, _) = self.allows[at];
+            let subject = quote_value(allow.subject.as_str());
+            let message = format!(
+                "the `[[allow]]` of `{}` for {subject} expires on {expiry}",
+                allow.rule.id
+            );
+            let note = NotChecked {
+                help: Some(
+                    "correct the finding before it is reported again, or change `expires`"
+                        .to_owned(),
+                ),
+                ..NotChecked::new(Cause::Assumed, source.name(), message).about(Topic::Expiry)
+            };
+            if !self.notes.contains(&note) {
+                self.notes.push(note);
+            }
+        }
+        Some(expiry)
     }
 
     /// A handwritten reason may contain a password, including one from the file.
@@ -252,7 +297,7 @@ impl<'c> AllowMatcher<'c> {
             let excuse = match mark_used(covering, &mut self.used) {
                 _ if !linter.is_enabled(rule.id) => Excuse::Ignore,
                 Some(allow) => Excuse::Allow(self.redact(&self.allows[allow].0.reason)),
-                None if linter.configured_severity(rule) == Some(Severity::Info) => {
+                None if linter.config().configured_severity(rule) == Some(Severity::Info) => {
                     Excuse::Severity
                 }
                 None => continue,
@@ -334,7 +379,7 @@ impl<'c> AllowMatcher<'c> {
         if let Some(expiry) = latest
             && finding.is_open()
         {
-            let remark = if self.has_clock {
+            let remark = if self.now.is_some() {
                 format!("its `[[allow]]` expired on {expiry}")
             } else {
                 format!("its `[[allow]]` is valid until {expiry}, but the current date is unknown")

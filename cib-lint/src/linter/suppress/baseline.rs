@@ -5,10 +5,12 @@
 //! |---|---|
 //! | `reading`, `saved` | create it from a configuration, or from a JSON report |
 //! | `renames` | gives the objects of the baseline the ids that they have now |
+//! | `joining` | counts the nodes that a change adds to `corosync.conf` as members |
 //! | `worse` | reports the nodes and checks that are worse, even if all findings are known |
 //! | `solved` | counts the findings that are gone |
 //! | `planned` | explains how to accept a new standby or maintenance |
 
+mod joining;
 mod planned;
 mod reading;
 mod renames;
@@ -22,6 +24,7 @@ use cib_model::SourceFile;
 use cib_rules::internal::ids;
 use foldhash::{HashMap, HashSet};
 
+use crate::linter::Linter;
 use crate::linter::analysis::free_xml_trees;
 use crate::linter::core_checks::changes::VerdictChanges;
 use crate::linter::core_checks::verdict::NodeVerdict;
@@ -81,10 +84,20 @@ pub(crate) struct NewFiles<'r> {
     pub(crate) names: &'r dyn Fn(usize, &str) -> Vec<String>,
     /// Returns the files of a cluster, if they are at hand.
     pub(crate) sources: &'r dyn Fn(ClusterId) -> Vec<SourceFile>,
+    /// Returns the linter of the file with this index, if it is at hand.
+    pub(crate) linter: &'r dyn Fn(usize) -> Option<&'r Linter>,
 }
 
-/// The old files of each cluster that a baseline has. Empty for a saved report.
-pub(crate) type OldFiles = BTreeMap<ClusterId, Vec<SourceFile>>;
+/// The files to compare for each cluster that a baseline has.
+pub(crate) type OldFiles = BTreeMap<ClusterId, ComparedFiles>;
+
+#[derive(Debug)]
+pub(crate) struct ComparedFiles {
+    /// Empty for a saved report.
+    pub(crate) old: Vec<SourceFile>,
+    /// The new files with the nodes that are about to join, if there are any.
+    pub(crate) joined: Option<Vec<SourceFile>>,
+}
 
 fn is_about_settings(rule: &str, kind: &str) -> bool {
     rule == cib_rules::reading::ALLOW_WITHOUT_EFFECT.id && kind == "setting"
@@ -146,6 +159,7 @@ impl Baseline {
         let new = NewFiles {
             names: &|_, name| vec![name.to_owned()],
             sources: &|_| Vec::new(),
+            linter: &|_| None,
         };
         self.apply_to(review, &new);
     }
@@ -164,10 +178,18 @@ impl Baseline {
             .iter()
             .filter_map(|&(id, index)| Some((id, index?)))
             .collect();
+        let mut joined = HashMap::default();
         for &(id, index) in &pairs {
             if !self.clusters[index].sources.is_empty() {
                 let sources = (new.sources)(id);
                 renames::follow(&mut self.clusters[index], &sources);
+                if let Some(linter) = (new.linter)(review.cluster(id).main_file) {
+                    let old = &self.clusters[index];
+                    joined.insert(
+                        id,
+                        joining::assume_joined(review, id, old, &sources, linter),
+                    );
+                }
                 if pairs.len() > 1 {
                     free_xml_trees(self.clusters[index].sources.iter().chain(&sources));
                 }
@@ -206,8 +228,11 @@ impl Baseline {
         review.accept_unread_commands();
 
         // Two clusters can have the same earlier version.
-        let with_sources =
-            |(id, index): (ClusterId, usize)| (id, self.clusters[index].sources.clone());
+        let with_sources = |(id, index): (ClusterId, usize)| {
+            let old = self.clusters[index].sources.clone();
+            let joined = joined.remove(&id).flatten();
+            (id, ComparedFiles { old, joined })
+        };
         pairs.into_iter().map(with_sources).collect()
     }
 

@@ -12,21 +12,23 @@ use crate::compare::preconditions::Caveat;
 use crate::linter::review::Review;
 use crate::render::common::problems::Problem;
 use crate::report::core_status::Status;
-use crate::report::not_checked::{Cause, NotChecked, Omission};
+use crate::report::not_checked::{Cause, NotChecked, Omission, Topic};
 use crate::report::objects::quoted_names;
 use crate::report::outcome::Outcome;
 use crate::text::phrases::{count, first_clause};
 
-/// The maximum number of clusters, and of warnings about each, that a headline describes.
+/// The maximum number of clusters, and of cautions about each, that a headline describes.
 const MAX_CLAUSES: usize = 3;
 
 /// The importance of what happens to a cluster, the highest first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Rank {
     Unread,
+    /// A check for which `--strict` requires an answer.
+    Undecided,
     Error,
     Warning,
-    /// A warning that cannot fail the run.
+    /// A caution, which cannot fail the run.
     Regression,
     /// A file that the change may depend on is not checked.
     Skipped,
@@ -35,7 +37,7 @@ pub(super) enum Rank {
     Harmless,
 }
 
-/// Returns a text such as "failed: takes down `share` (5 resources) in `files`". The `problems` and `entries` are those that
+/// Returns a text such as "failed: `files`: takes down `share` (5 resources)". The `problems` and `entries` are those that
 /// belong to no cluster.
 pub(super) fn headline(
     review: &Review,
@@ -44,7 +46,11 @@ pub(super) fn headline(
     problems: &[Problem<'_>],
     entries: &[&NotChecked],
 ) -> String {
-    let mut news: Vec<_> = sections.iter().map(Section::news).collect();
+    let mut news = Vec::new();
+    for section in sections {
+        let (rank, text) = section.news();
+        news.push((rank, text.map(|text| format!("{}: {text}", section.name()))));
+    }
     news.extend(worst(problems).map(|(rank, problem)| (rank, Some(describe_problem(problem)))));
     for entry in entries {
         let file = quote_value(&entry.file);
@@ -61,6 +67,9 @@ pub(super) fn headline(
                 Rank::Skipped,
                 Some(format!("skips {file}, which is no configuration")),
             ),
+            (None, _) if entry.topic == Topic::WeakerSettings => {
+                (Rank::Regression, Some(format!("{file}: {}", entry.message)))
+            }
             (None, Cause::Regression) => (
                 Rank::Regression,
                 Some(format!("cannot compare {file} with the baseline")),
@@ -94,18 +103,21 @@ pub(super) fn headline(
 
 /// Returns "passed" only if all checks were decided, and none fails in a changed cluster.
 fn result(review: &Review, outcome: Outcome, sections: &[Section<'_>]) -> &'static str {
-    let mut checks = sections.iter().flat_map(|section| section.results);
+    let mut checks = sections.iter().flat_map(|section| &section.results);
     let worst = review.report.worst();
     let has_passed = outcome == Outcome::Passed
         && worst < Some(Severity::Error)
         && checks.all(|check| check.outcome.status != Status::Failed);
-    let has_warning = worst == Some(Severity::Warning) || review.regressions().next().is_some();
+    let has_warning = worst == Some(Severity::Warning);
+    let has_caution = review.regressions().next().is_some();
     match outcome {
         Outcome::Failed => "failed",
         Outcome::Incomplete => "is incomplete",
         _ if has_passed && has_warning => "passed with a warning",
+        _ if has_passed && has_caution => "passed with a caution",
         _ if has_passed => "passed",
         _ if has_warning => "did not fail, but has a warning",
+        _ if has_caution => "did not fail, but has a caution",
         _ => "did not fail",
     }
 }
@@ -139,61 +151,66 @@ fn limited(mut clauses: Vec<String>) -> Vec<String> {
 }
 
 impl Section<'_> {
+    /// Returns the quoted name of the cluster.
+    fn name(&self) -> String {
+        let identity = &self.cluster().identity;
+        quote_value(identity.name().unwrap_or(&identity.title(self.file())))
+    }
+
     /// Returns the most important thing that the change does to the cluster. There is no text if it does nothing.
     pub(super) fn news(&self) -> (Rank, Option<String>) {
-        let (rank, text) = self.main_news();
-        // A warning must not read as if it were all that the change does.
-        let hides_omission =
-            matches!(rank, Rank::Warning | Rank::Regression) && self.has_omission();
-        match text {
-            Some(text) if hides_omission => {
-                (rank, Some(format!("{text}; other effects not predicted")))
+        let (rank, mut text) = self.main_news();
+        // A warning or a caution must not read as if it were all that the change does.
+        if matches!(rank, Rank::Warning | Rank::Regression) && self.has_omission() {
+            text = text.map(|text| format!("{text}; other effects not predicted"));
+        }
+        match &self.undecided {
+            Some(check) if rank != Rank::Unread => {
+                let required = format!("`--strict` requires an answer for {check}");
+                let clauses = Vec::from_iter([required].into_iter().chain(text));
+                (Rank::Undecided, Some(clauses.join("; ")))
             }
-            text => (rank, text),
+            _ => (rank, text),
         }
     }
 
     fn main_news(&self) -> (Rank, Option<String>) {
-        let identity = &self.cluster().identity;
-        let name = quote_value(identity.name().unwrap_or(&identity.title(self.file())));
-        let in_cluster = |rank, text: String| (rank, Some(format!("{text} in {name}")));
-
         if self.entries.iter().any(|entry| entry.cause.is_unread()) {
-            return (Rank::Unread, Some(format!("cannot read all of {name}")));
+            return (Rank::Unread, Some("cannot be read completely".to_owned()));
         }
         if let Some((rank, problem)) = worst(&self.problems) {
             // Harm that the user has accepted is not the reason for the failure.
             let mut accepted = self.entries.iter().filter_map(|entry| entry.rule);
             let has_accepted_harm = accepted.any(|rule| rule != MACHINE_OF_ANOTHER_NODE.id);
-            let text = match self.harm(&name) {
+            let text = match self.harm() {
                 Some(harm) if !has_accepted_harm => harm,
                 _ => {
-                    let mut clauses = vec![self.problem_and_effects(problem, &name)];
-                    clauses.extend(self.outage(&name));
+                    let mut clauses = vec![self.problem_and_effects(problem)];
+                    clauses.extend(self.outage());
                     clauses.join("; ")
                 }
             };
             return (rank, Some(text));
         }
-        if let Some(warning) = self.entries.first() {
+        if let Some(caution) = self.entries.first() {
             let text = self
-                .harm(&name)
-                .unwrap_or_else(|| self.warning_and_effects(warning, &name));
+                .harm()
+                .unwrap_or_else(|| self.cautions_and_effects(caution));
             return (Rank::Regression, Some(text));
         }
 
         let mut clauses = Vec::from_iter(self.telling_info());
-        clauses.push(format!("effects not predicted for {name}"));
+        clauses.push("effects not predicted".to_owned());
         let not_predicted = (Rank::NotPredicted, Some(clauses.join("; ")));
         let past = match &self.cluster().past {
             Some(past) if !past.is_paired && self.has_omission() => return not_predicted,
             // A script that changes a cluster does not list its nodes.
             Some(past) if !past.is_paired && self.cluster().verdicts.is_empty() => {
-                let text = format!("adds {name}, whose effects are not predicted");
+                let text = "is new, and its effects are not predicted".to_owned();
                 return (Rank::NotPredicted, Some(text));
             }
             Some(past) if !past.is_paired => {
-                return (Rank::Effect, Some(format!("adds the cluster {name}")));
+                return (Rank::Effect, Some("is a new cluster".to_owned()));
             }
             Some(past) if !past.is_saved => past,
             _ => return not_predicted,
@@ -211,25 +228,25 @@ impl Section<'_> {
             let effects = (!effects.is_empty()).then(|| effects.join("; "));
 
             match (effects, report.is_fully_predicted()) {
-                (Some(effects), true) => return in_cluster(Rank::Effect, effects),
+                (Some(effects), true) => return (Rank::Effect, Some(effects)),
                 (Some(effects), false) => {
                     return (
                         Rank::Effect,
-                        Some(format!("{effects} in {name} (other effects not predicted)")),
+                        Some(format!("{effects} (other effects not predicted)")),
                     );
                 }
-                (None, false) => return self.partial_gap(&name).unwrap_or(not_predicted),
+                (None, false) => return self.partial_gap().unwrap_or(not_predicted),
                 (None, true) => {}
             }
         }
         if let Some(risk) = self.risk_to_service() {
-            return (Rank::Effect, Some(format!("{risk} (in {name})")));
+            return (Rank::Effect, Some(risk.to_owned()));
         }
         match past.solved {
             0 => (Rank::Harmless, None),
-            solved => in_cluster(
+            solved => (
                 Rank::Harmless,
-                format!("solves {}", count(solved, "finding")),
+                Some(format!("solves {}", count(solved, "finding"))),
             ),
         }
     }
@@ -242,17 +259,17 @@ impl Section<'_> {
     }
 
     /// Names the gap if it is the only one, and leaves the actions known.
-    fn partial_gap(&self, cluster: &str) -> Option<(Rank, Option<String>)> {
+    fn partial_gap(&self) -> Option<(Rank, Option<String>)> {
         let [gap] = self.omissions[..] else {
             return None;
         };
-        let text = format!("not checked in {cluster}: {}", gap.message);
+        let text = format!("not checked: {}", gap.message);
         (gap.omission() == Some(Omission::PartOfPrediction))
             .then_some((Rank::NotPredicted, Some(text)))
     }
 
     /// Describes a new finding, followed by what the change loses and does.
-    fn problem_and_effects(&self, problem: &Problem<'_>, cluster: &str) -> String {
+    fn problem_and_effects(&self, problem: &Problem<'_>) -> String {
         let mut message = describe_problem(problem);
         let rule = problem.first.finding.rule;
         let mut others = self.problems.iter();
@@ -272,21 +289,19 @@ impl Section<'_> {
         // The message of this rule has the lost failover already.
         if rule.id == ids::LOCATION_LEFT_BY_MOVE && other.is_none() && has_loss {
             clauses.extend(self.effects(Detail::All));
-            return format!("{} in {cluster}", clauses.join("; "));
+            return clauses.join("; ");
         }
 
         clauses.extend(self.effects(Detail::All));
-        if clauses.is_empty() {
-            return format!("{message} (in {cluster})");
-        }
-        format!("{message}; {} in {cluster}", clauses.join("; "))
+        clauses.insert(0, message);
+        clauses.join("; ")
     }
 
-    /// Describes the warnings about a change, followed by what it does. `first` is the first of them.
-    fn warning_and_effects(&self, first: &NotChecked, cluster: &str) -> String {
+    /// Describes the cautions about a change, followed by what it does. `first` is the first of them.
+    fn cautions_and_effects(&self, first: &NotChecked) -> String {
         let concerns = self.prediction.map_or(0, |report| report.concerns().len());
         let mut clauses = Vec::new();
-        // The comparison of the verdicts adds its warnings before the concerns.
+        // The comparison of the verdicts adds its cautions before the concerns.
         if self.entries.len() > concerns {
             clauses.extend(self.telling_info());
             clauses.push(match &first.nodes[..] {
@@ -296,7 +311,7 @@ impl Section<'_> {
         }
         clauses.extend(self.concern_clauses());
         clauses.extend(self.effects(Detail::CertainDisruptions));
-        format!("{} in {cluster}", clauses.join("; "))
+        clauses.join("; ")
     }
 
     /// Returns the message of a new info that shows what the change may do: a state such as a disabled resource, or a warning
@@ -341,8 +356,8 @@ impl Section<'_> {
     }
 
     /// Describes the main harm, followed by the fencing that the change retargets.
-    fn harm(&self, cluster: &str) -> Option<String> {
-        let mut clauses = vec![self.main_harm(cluster)?];
+    fn harm(&self) -> Option<String> {
+        let mut clauses = vec![self.main_harm()?];
         let mut problems = self.problems.iter().map(|problem| problem.first.finding);
         let swap = problems.find(|finding| finding.rule == MACHINE_OF_ANOTHER_NODE);
         clauses.extend(swap.map(|finding| finding.message.clone()));
@@ -351,16 +366,14 @@ impl Section<'_> {
     }
 
     /// Describes an outage, or else the nodes or the check that the change breaks.
-    fn main_harm(&self, cluster: &str) -> Option<String> {
-        self.outage(cluster)
-            .or_else(|| Some(format!("{} in {cluster}", self.core_harm()?)))
+    fn main_harm(&self) -> Option<String> {
+        self.outage().or_else(|| self.core_harm())
     }
 
-    fn outage(&self, cluster: &str) -> Option<String> {
+    fn outage(&self) -> Option<String> {
         let services = &self.prediction?.services;
         let outage = services.main_outage()?;
         let effect = services.describe_outages(outage, &services.outages);
-        let effect = format!("{effect} in {cluster}");
         let Some(Caveat { clause, .. }) = &outage.caveat else {
             return Some(outage.phase.qualify(&effect));
         };

@@ -7,6 +7,7 @@ use foldhash::HashMap;
 use super::problems::{Problem, by_urgency, problems};
 use super::summary::Totals;
 use crate::linter::review::Review;
+use crate::report::ids::ClusterId;
 
 pub(crate) const HEADINGS: [&str; 6] = [
     "cluster",
@@ -23,6 +24,14 @@ pub(crate) const FILE_COLUMN: usize = 1;
 
 /// Returns the rows, worst first, or none for a single cluster.
 pub(crate) fn rows(review: &Review) -> Vec<[String; 6]> {
+    rows_with_ids(review)
+        .into_iter()
+        .map(|(_, row)| row)
+        .collect()
+}
+
+/// Like [`rows`], with the cluster of each.
+pub(crate) fn rows_with_ids(review: &Review) -> Vec<(ClusterId, [String; 6])> {
     let mut clusters: Vec<_> = review.clusters_with_ids().collect();
     clusters.retain(|(_, cluster)| cluster.identity.label().is_some());
     if clusters.len() < 2 {
@@ -62,9 +71,10 @@ pub(crate) fn rows(review: &Review) -> Vec<[String; 6]> {
                 Reverse(totals.counts),
             ),
             row,
+            id,
         ));
     }
 
     rows.sort();
-    rows.into_iter().map(|(_, row)| row).collect()
+    rows.into_iter().map(|(_, row, id)| (id, row)).collect()
 }

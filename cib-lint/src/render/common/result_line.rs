@@ -73,7 +73,7 @@ fn describe_success(
     let has_regression = review.regressions().next().is_some();
     let caveat = failing_checks(review, rows)
         .or_else(|| open_question(review, rows))
-        .or_else(|| has_regression.then(|| "there is a warning about the change".to_owned()));
+        .or_else(|| has_regression.then(|| "there is a caution about the change".to_owned()));
     let set_aside = review.report.accepted().len() + review.known();
 
     if caveat.is_none() && outcome == Outcome::Passed {

@@ -55,7 +55,7 @@ pub(super) fn accepted(review: &Review) -> Html {
                                 (inline_markup(&finding.message)) " "
                                 span.place { "(" (finding.rule.id) ", " (plain(&file.name)) ":" (finding.primary.start.line) ")" }
                             }
-                            td { (plain(reason)) }
+                            td { (plain(reason)) @if let Some(day) = finding.accepted_until() { " (until " (day) ")" } }
                         }
                     }
                 }

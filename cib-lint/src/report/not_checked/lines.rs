@@ -67,6 +67,9 @@ pub(crate) fn notes(entries: &[NotChecked]) -> Vec<Note<'_>> {
                 && entry.topic != Topic::SavedBaseline
         }) {
             let similar = match cause {
+                _ if entry.topic == Topic::Expiry => notes
+                    .iter_mut()
+                    .find(|note| note.entry.message == entry.message),
                 Cause::Check => notes.get_mut(MAX_UNREAD_LINES - 1),
                 Cause::Rule => notes.iter_mut().find(|note| {
                     note.entry.help == entry.help

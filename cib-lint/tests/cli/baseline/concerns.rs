@@ -63,7 +63,7 @@ fn lost_recovery_is_a_warning() {
         let sandbox = change(&app(&old), &app(&new));
         assert_eq!(
             headline(&sandbox),
-            format!("passed with a warning: {warning} in `demo`"),
+            format!("passed with a caution: `demo`: {warning}"),
             "{new}"
         );
         assert_eq!(diff(&sandbox).code, 1, "{new}");
@@ -76,7 +76,7 @@ fn unchanged_or_restored_recovery_is_no_warning() {
     for (new, expected) in [
         (
             mixed.replace("systemd:db", "systemd:db2"),
-            "passed: restarts ",
+            "passed: `demo`: restarts ",
         ),
         (
             mixed.replace("on-fail=block", ""),
@@ -107,7 +107,7 @@ fn hidden_side_effect_is_a_warning() {
     let sandbox = renamed(CLUSTER);
     assert_eq!(
         headline(&sandbox),
-        "passed with a warning: the address can stay down until the next monitor; renames `vip` in `demo`"
+        "passed with a caution: `demo`: the address can stay down until the next monitor; renames `vip`"
     );
     let report = review(&sandbox, "json").stdout;
     assert!(
@@ -126,7 +126,8 @@ fn hidden_side_effect_is_a_warning() {
 fn worse_failure_is_never_an_all_clear() {
     let text = headline(&change(&shop(), &app("on-fail=fence")));
     assert!(
-        text.starts_with("passed with a warning: if app fails, ") && text.contains(" is fenced"),
+        text.starts_with("passed with a caution: `demo`: if app fails, ")
+            && text.contains(" is fenced"),
         "{text}"
     );
 
@@ -134,7 +135,7 @@ fn worse_failure_is_never_an_all_clear() {
     let sticky =
         app("on-fail=fence") + "rsc_defaults resource-stickiness=100\nlocation home shop 500: a\n";
     let text = headline(&change(&sticky, &sticky.replace("500: a", "500: b")));
-    assert!(text.starts_with("passed: may move"), "{text}");
+    assert!(text.starts_with("passed: `demo`: may move"), "{text}");
 }
 
 #[test]
@@ -157,7 +158,7 @@ fn gap_makes_the_outcome_unknown() {
         let sandbox = change(&old, &new);
         assert_eq!(
             headline(&sandbox),
-            format!("did not fail: not checked in `demo`: {gap}")
+            format!("did not fail: `demo`: not checked: {gap}")
         );
         for ran in [review(&sandbox, "json"), diff_as_json(&sandbox)] {
             assert_eq!(
@@ -220,7 +221,7 @@ fn accepted_outage_stays_in_a_failed_headline() {
     sandbox.write("cib-lint.toml", entry);
     let text = headline(&sandbox);
     assert!(
-        text.starts_with("failed: `web` ") && text.ends_with("takes down `cache` in `demo`"),
+        text.starts_with("failed: `demo`: `web` ") && text.ends_with("takes down `cache`"),
         "{text}"
     );
 }
@@ -232,6 +233,6 @@ fn new_risk_to_a_service_is_no_all_clear() {
     );
     let ordered = format!("{unordered}order vip-first Mandatory: vip mail\n");
     let text = headline(&change(&ordered, &unordered));
-    assert!(text.starts_with("passed: `mail` "), "{text}");
+    assert!(text.starts_with("passed: `demo`: `mail` "), "{text}");
     assert!(!headline(&change(&unordered, &ordered)).contains("`mail`"));
 }

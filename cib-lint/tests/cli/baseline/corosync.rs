@@ -69,7 +69,7 @@ fn setting_that_needs_a_stop_or_restart_is_a_warning_and_a_disruption() {
         let sandbox = edit(CLUSTER, COROSYNC, &new);
         assert_eq!(
             headline(&sandbox),
-            format!("passed with a warning: changing `{setting}` needs a {need} in `demo`")
+            format!("passed with a caution: `demo`: changing `{setting}` needs a {need}")
         );
         assert!(
             review(&sandbox, "markdown").stdout.contains(steps),

@@ -14,7 +14,7 @@ fn typo_in_a_mount_point_is_a_warning() {
     let old = format!("{CLUSTER}{SHARE}");
     let sandbox = change(&old, &old.replace("/srv/share ", "/srv/shared "));
     let text = headline(&sandbox);
-    let expected = "passed with a warning: `home` no longer gets the file system mounted on /srv/share from `fs`";
+    let expected = "passed with a caution: `demo`: `home` no longer gets the file system mounted on /srv/share from `fs`";
     assert!(text.starts_with(expected), "{text}");
     assert_eq!((review(&sandbox, "text").code, diff(&sandbox).code), (0, 1));
 }

@@ -33,7 +33,7 @@ fn other_machine_is_a_warning_and_a_disruption() {
         let sandbox = change(old, &old.replace(from, to));
         let text = headline(&sandbox);
         assert!(
-            text.ends_with("a warning: `a` is now fenced through another machine in `demo`"),
+            text.ends_with("a caution: `demo`: `a` is now fenced through another machine"),
             "{to}: {text}"
         );
         assert_eq!(gates(&sandbox), [0, 0, 1], "{to}");
@@ -46,8 +46,8 @@ fn swap_fails_until_its_entry_accepts_it() {
     assert_eq!(gates(&sandbox), [1, 1, 1]);
     assert_eq!(
         headline(&sandbox),
-        "failed: `a` is now fenced through BMC `192.0.2.2`, which was the machine of `b`; \
-         `b` also gets another node's machine (in `demo`)"
+        "failed: `demo`: `a` is now fenced through BMC `192.0.2.2`, which was the machine of `b`; \
+         `b` also gets another node's machine"
     );
     let report = diff(&sandbox).stdout;
     assert!(
@@ -59,7 +59,7 @@ fn swap_fails_until_its_entry_accepts_it() {
     assert_eq!(gates(&sandbox), [0, 0, 0]);
     assert_eq!(
         headline(&sandbox),
-        "passed with a warning: `a` and `b` are now fenced through other machines in `demo`"
+        "passed with a caution: `demo`: `a` and `b` are now fenced through other machines"
     );
     // The entry is needed only during the review.
     assert!(
@@ -86,7 +86,7 @@ fn outage_does_not_hide_another_machine() {
         .replace("2.10", "2.10 meta target-role=Stopped");
     assert_eq!(
         headline(&change(&pinned, &new)),
-        "failed: takes down `job` in `demo`; `a` is now fenced through another machine"
+        "failed: `demo`: takes down `job`; `a` is now fenced through another machine"
     );
 }
 
@@ -97,7 +97,7 @@ fn correcting_a_reported_target_is_no_regression() {
     assert_eq!(gates(&sandbox), [0, 0, 1]);
     assert_eq!(
         headline(&sandbox),
-        "passed: `b` is now fenced through another machine; solves 1 finding in `demo`"
+        "passed: `demo`: `b` is now fenced through another machine; solves 1 finding"
     );
 }
 

@@ -35,7 +35,7 @@ fn service_that_no_node_can_run_fails() {
         let sandbox = change(old, &format!("{old}{more}"));
         assert_eq!(
             headline(&sandbox),
-            "failed: adds `db`, which no node can run in `demo`"
+            "failed: `demo`: adds `db`, which no node can run"
         );
         let ran = diff(&sandbox);
         assert!(
@@ -63,7 +63,7 @@ fn service_that_a_state_holds_is_a_warning() {
         let sandbox = change(&old, &format!("{old}{NEW}{constraint}"));
         let text = headline(&sandbox);
         assert!(
-            text.starts_with("passed with a warning") && text.contains(clause),
+            text.starts_with("passed with a caution") && text.contains(clause),
             "{text}"
         );
         let ran = diff(&sandbox);
@@ -80,7 +80,7 @@ fn service_in_maintenance_starts_when_it_ends() {
     let text = headline(&change(&old, &format!("{old}{NEW}")));
     assert_eq!(
         text,
-        "did not fail: starts `db` when the maintenance ends in `demo`"
+        "did not fail: `demo`: starts `db` when the maintenance ends"
     );
 }
 

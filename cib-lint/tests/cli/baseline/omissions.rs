@@ -313,7 +313,7 @@ fn named_backup_does_not_hide_the_old_version() {
             .stdout
     };
     assert!(
-        review().contains("cannot be paired") && !review().contains("adds the cluster"),
+        review().contains("cannot be paired") && !review().contains("is a new cluster"),
         "{}",
         review()
     );

@@ -117,7 +117,7 @@ fn saved_report_predicts_nothing() {
     sandbox.run(&["old", "--output=json:old.json"]);
     let ran = sandbox.run(&["--format=markdown", "--baseline=old.json", "new"]);
     assert!(
-        ran.code == 0 && ran.stdout.contains("effects not predicted for `demo`"),
+        ran.code == 0 && ran.stdout.contains("; effects not predicted\n"),
         "{ran:?}"
     );
 }

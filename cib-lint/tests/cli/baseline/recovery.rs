@@ -61,7 +61,7 @@ fn review_warns_of_a_single_failure() {
     let new = format!("{old}rsc_defaults migration-threshold=1\n");
     assert_eq!(
         headline(&change(&old, &new)),
-        "passed with a warning: `app` stays down if it fails once in `demo`"
+        "passed with a caution: `demo`: `app` stays down if it fails once"
     );
 
     let repair = diff(&change(

@@ -142,7 +142,7 @@ fn newer_status_adds_an_outage() {
     let sandbox = later_export(&old, &export(NOT_ON_A, RUNS, (OFFLINE, "")));
     assert_eq!(
         headline(&sandbox),
-        "failed: takes down `db` in `demo` while `b` is offline (as in the new export)"
+        "failed: `demo`: takes down `db` while `b` is offline (as in the new export)"
     );
     let summary = review(&sandbox, "markdown").stdout;
     assert!(
@@ -158,7 +158,7 @@ fn newer_status_blames_the_change_only_for_its_own_outage() {
     let failed_on_a = format!("{FAIL_COUNT}{STOPPED}");
     let sandbox = later_export(&old, &export(NOT_ON_A, &failed_on_a, (OFFLINE, "")));
     assert_eq!(result(&sandbox, &[]).0, 0);
-    assert!(headline(&sandbox).contains("warning: the new export has `db` down"));
+    assert!(headline(&sandbox).contains("caution: `demo`: the new export has `db` down"));
 
     let disabled = export("", RUNS, (OFFLINE, "")).replace(
         r#"<primitive id="db" class="systemd" type="db"/>"#,
@@ -179,7 +179,7 @@ fn new_export_rules_out_an_outage() {
         assert_eq!(result(&sandbox, &[]), (0, json!([]), 1));
         assert_eq!(
             headline(&sandbox),
-            "passed with a warning: `db` cannot fail over if b fails; moves `db` in `demo`"
+            "passed with a caution: `demo`: `db` cannot fail over if b fails; moves `db`"
         );
     }
 }
@@ -340,7 +340,7 @@ fn outage_names_the_new_state_once_the_old_has_ended() {
         let sandbox = later_export(&old, &export(NOT_ON_A, STOPPED, b));
         assert_eq!(
             headline(&sandbox),
-            format!("failed: takes down `db` in `demo` while {state}")
+            format!("failed: `demo`: takes down `db` while {state}")
         );
     }
 }
@@ -354,14 +354,14 @@ fn later_outage_starts_with_its_time() {
     };
     assert_eq!(
         headline(&exports(&frozen(""), &frozen(NOT_ON_A))),
-        "failed: after the maintenance, takes down `db` in `demo` while `b` is offline (as in the old export)"
+        "failed: `demo`: after the maintenance, takes down `db` while `b` is offline (as in the old export)"
     );
     assert_eq!(
         headline(&exports(
             &frozen(""),
             &frozen(&format!("{NOT_ON_A}{NOT_ON_B}"))
         )),
-        "failed: takes down `db` in `demo` when the maintenance ends"
+        "failed: `demo`: takes down `db` when the maintenance ends"
     );
 }
 
@@ -404,7 +404,7 @@ fn outage_names_the_old_state() {
         let sandbox = exports(&export("", RUNS, b), &export(constraint, RUNS, b));
         assert_eq!(
             headline(&sandbox),
-            format!("failed: takes down `db` in `demo`{state}")
+            format!("failed: `demo`: takes down `db`{state}")
         );
         assert!(review(&sandbox, "concise").stdout.contains(state));
         // A ban on all nodes is also a finding of the lint.
@@ -431,7 +431,7 @@ fn outage_names_an_attribute_that_no_node_has() {
         let sandbox = change(&on_a, &format!("{on_a}location where vip rule {rule}\n"));
         assert_eq!(
             headline(&sandbox),
-            format!("failed: takes down `vip` in `demo`{state}")
+            format!("failed: `demo`: takes down `vip`{state}")
         );
     }
 }
@@ -464,7 +464,7 @@ fn failovers_count_a_new_node_as_joined() {
     assert_eq!(result(&sandbox, &[]), (0, json!([]), 1));
     assert_eq!(
         headline(&sandbox),
-        "passed with a warning: adds node `c` (fenced unless started first) in `demo`"
+        "passed with a caution: `demo`: adds node `c` (fenced unless started first)"
     );
 }
 
@@ -480,6 +480,6 @@ fn new_node_hides_no_loss_and_no_outage() {
 
     assert_eq!(
         headline(&third_node(&format!("{NOT_ON_A}{NOT_ON_B}"))),
-        "failed: takes down `db` in `demo` unless `c` is started first"
+        "failed: `demo`: takes down `db` unless `c` is started first"
     );
 }

@@ -34,7 +34,7 @@ fn summary_has_only_the_touched_clusters() {
     let ran = review(&sandbox, "markdown");
     let mut rest = ran.stdout.as_str();
     for part in [
-        "### cib-lint failed: `b` cannot be fenced in `db`; restarts `vip` in `web`\n",
+        "### cib-lint failed: `db`: `b` cannot be fenced; `web`: restarts `vip`\n",
         "#### db (new/db/cib.crm)",
         "**New:** error, line 2: `b` has no fence device",
         "(the node loses `fence-b`)",
@@ -63,32 +63,29 @@ fn headline_has_a_verb_and_a_name() {
         ),
         (
             old.replace("2.10", "2.11"),
-            "passed: restarts `vip` in `demo`",
+            "passed: `demo`: restarts `vip`",
         ),
-        (stop(&old, &["cache"]), "passed: stops `cache` in `demo`"),
+        (stop(&old, &["cache"]), "passed: `demo`: stops `cache`"),
         (
             CLUSTER.to_owned(),
-            "passed: deletes `cache` and `shop` (2 resources) in `demo`",
+            "passed: `demo`: deletes `cache` and `shop` (2 resources)",
         ),
         (
             shop() + "location away vip -inf: c\n",
-            "passed: may move `vip` and `job` in `demo`",
+            "passed: `demo`: may move `vip` and `job`",
         ),
         (
             without(&old, "colocation"),
-            "passed with a warning: lets `cache` run apart from `db` in `demo`",
+            "passed with a caution: `demo`: lets `cache` run apart from `db`",
         ),
-        (
-            stop(&old, &["shop"]),
-            "failed: takes down `cache` in `demo`",
-        ),
+        (stop(&old, &["shop"]), "failed: `demo`: takes down `cache`"),
         (
             shop() + "property stonith-enabled=false\n",
-            "failed: disables fencing in `demo`",
+            "failed: `demo`: disables fencing",
         ),
         (
             shop() + "property no-quorum-policy=ignore\n",
-            "failed: breaks quorum in `demo`",
+            "failed: `demo`: breaks quorum",
         ),
     ] {
         assert_eq!(headline(&change(&old, &new)), expected);
@@ -108,10 +105,7 @@ fn change_to_corosync_is_not_predicted() {
         "new/corosync.conf",
         COROSYNC.replace("totem {", "totem {\n token: 5000"),
     );
-    assert_eq!(
-        headline(&sandbox),
-        "passed: effects not predicted for `demo`"
-    );
+    assert_eq!(headline(&sandbox), "passed: `demo`: effects not predicted");
 }
 
 #[test]
@@ -238,7 +232,7 @@ fn guessed_placement_gives_no_all_clear() {
     let sticky = |score| CLUSTER.replace("2.10", &format!("2.10 meta resource-stickiness={score}"));
     assert_eq!(
         headline(&change(&sticky(100), &sticky(10))),
-        "passed: may move `vip` in `demo`"
+        "passed: `demo`: may move `vip`"
     );
     assert_eq!(
         headline(&change(&sticky(10), &sticky(100))),
@@ -277,17 +271,17 @@ fn headline_states_the_consequence_of_a_finding() {
         (
             &shop(),
             shop().replace("1: a", "1: a attributes standby=on"),
-            "failed: `a` is in standby",
+            "failed: `demo`: `a` is in standby",
         ),
         (
             &shop(),
             shop() + "primitive web systemd:web\n",
-            "failed: `web` ",
+            "failed: `demo`: `web` ",
         ),
     ] {
         let text = headline(&change(old, &new));
         assert!(
-            text.contains(expected) && !text.contains("adds the"),
+            text.contains(expected) && !text.contains("a new cluster"),
             "{text}"
         );
     }
@@ -304,7 +298,8 @@ fn headline_names_added_and_removed_nodes() {
     sandbox.write("old/corosync.conf", two_nodes);
     let text = headline(&sandbox);
     assert!(
-        text.starts_with("passed: adds node `c`") && !text.contains("fenced"),
+        text.starts_with("passed with a caution: `demo`: adds node `c`")
+            && !text.contains("fenced"),
         "{text}"
     );
 
@@ -340,7 +335,7 @@ fn new_script_is_no_new_cluster() {
         "#!/bin/sh\npcs resource disable vip\n",
     );
     let text = headline(&sandbox);
-    assert!(text.ends_with("whose effects are not predicted"), "{text}");
+    assert!(text.ends_with("its effects are not predicted"), "{text}");
 
     let copy = CLUSTER
         .replace("demo", "web")
@@ -353,7 +348,7 @@ fn new_script_is_no_new_cluster() {
     );
 
     sandbox.write("new/web/cib.crm", copy.replace("192.0.2.", "203.0.113."));
-    assert!(headline(&sandbox).contains("adds the cluster `web`"));
+    assert!(headline(&sandbox).contains("`web`: is a new cluster"));
 }
 
 /// Writes the `[[allow]]` entries that the summary prints, and returns the exit status with them.

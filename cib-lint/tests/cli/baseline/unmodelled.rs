@@ -92,7 +92,10 @@ fn unmodelled_setting_hides_no_outage() {
         "systemd:job meta target-role=Stopped requires=quorum",
     );
     let text = headline(&change(&old, &new));
-    assert!(text.starts_with("failed: takes down `vip`"), "{text}");
+    assert!(
+        text.starts_with("failed: `demo`: takes down `vip`"),
+        "{text}"
+    );
 }
 
 #[test]
@@ -152,7 +155,7 @@ fn new_service_has_no_unmodelled_settings() {
     );
     assert_eq!(
         headline(&change(CLUSTER, &new)),
-        "passed: starts `db` in `demo`"
+        "passed: `demo`: starts `db`"
     );
 }
 

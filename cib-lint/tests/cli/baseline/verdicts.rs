@@ -169,7 +169,7 @@ fn covered_regression_gets_a_warning_in_every_format() {
         assert!(review(&sandbox, "github").stdout.contains("::warning "));
         for flags in [&["--statistics"][..], &["--quiet", "--format=text"]] {
             let ran = sandbox.run(&[flags, &["--baseline", "old", "new"]].concat());
-            assert!(ran.stderr.contains("warning: after this change"), "{ran:?}");
+            assert!(ran.stderr.contains("caution: after this change"), "{ran:?}");
         }
         assert_eq!(diff(&sandbox).code, 1);
     }

@@ -86,7 +86,7 @@ fn check(old: &[SourceFile], new: &[SourceFile]) -> Option<(String, Vec<&'static
         let mut entries = json["not_checked"].as_array().unwrap().iter();
         entries.any(|entry| line.contains(entry["message"].as_str().unwrap()))
     };
-    let [warnings, gaps] = ["Warning", "Not checked"].map(|label| items(&summary, label));
+    let [warnings, gaps] = ["Caution", "Not checked"].map(|label| items(&summary, label));
     let mut claims = vec![
         (
             "JSON has the outcome",
@@ -101,8 +101,8 @@ fn check(old: &[SourceFile], new: &[SourceFile]) -> Option<(String, Vec<&'static
             !result.starts_with("passed") || outcome == Outcome::Passed,
         ),
         (
-            "a warning says so",
-            !has_passed || result.contains("warning") != warnings.is_empty(),
+            "a caution says so",
+            !has_passed || result.contains("caution") != warnings.is_empty(),
         ),
         (
             "JSON has the warnings and gaps",

@@ -43,7 +43,7 @@ pub(super) fn print(args: &DiffArgs, reviewed: &ReviewedPlan) -> CommandResult {
     }
 
     for warning in &report.warnings {
-        output::print_message(&format_args!("warning: {}", plain(warning)));
+        output::print_message(&format_args!("caution: {}", plain(warning)));
     }
     if !report.has_changes() {
         output::print_message(&"nothing to change");

@@ -58,6 +58,7 @@ const ROWS: &[(&str, &[Kind])] = &[
     ("only starts, restarts or moves fence devices", &[]),
     ("makes a check impossible", &[]),
     ("deletes a cluster", &[]),
+    ("weakens the settings", &[]),
     (
         "changes a setting that is [not",
         &[Kind::FailuresUnpredicted],
@@ -73,7 +74,7 @@ fn answer(gates: &[ChangeGate], kind: Kind) -> &'static str {
     if has(&[Reaction::Fail, Reaction::Lint, Reaction::Doubt]) {
         "**fails**"
     } else if has(&[Reaction::Warn]) {
-        "warning"
+        "caution"
     } else {
         "passes"
     }

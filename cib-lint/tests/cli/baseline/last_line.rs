@@ -1,0 +1,109 @@
+//! With a baseline, the text and concise reports end with the headline, and leave out the clusters that are as before.
+
+use super::verdicts::{CLUSTER, COROSYNC, review};
+use crate::support::sandbox::Sandbox;
+
+/// Creates three clusters, of which `web` gets this new text.
+fn fleet(web: &str) -> Sandbox {
+    let sandbox = Sandbox::new(&[]);
+    for (number, name) in (3..).zip(["db", "mail", "web"]) {
+        let new = if name == "web" { web } else { CLUSTER };
+        for (side, text) in [("old", CLUSTER), ("new", new)] {
+            let text = text
+                .replace("demo", name)
+                .replace("192.0.2.", &format!("192.0.{number}."));
+            sandbox.write(&format!("{side}/{name}/cib.crm"), text);
+            sandbox.write(
+                &format!("{side}/{name}/corosync.conf"),
+                COROSYNC.replace("demo", name),
+            );
+        }
+    }
+    sandbox
+}
+
+#[test]
+fn text_and_concise_end_with_the_headline() {
+    let sandbox = fleet(&CLUSTER.replace("2.10", "2.11"));
+    let headline = Some("Passed: `web`: restarts `vip`");
+    let text = review(&sandbox, "text").stdout;
+    assert_eq!(text.lines().last(), headline, "{text}");
+    assert!(
+        text.starts_with("1 of 3 clusters") && !text.contains("mail"),
+        "{text}"
+    );
+
+    for ran in [
+        review(&sandbox, "concise"),
+        sandbox.run(&["--baseline", "old", "new"]),
+    ] {
+        assert_eq!(
+            (&*ran.stdout, ran.stderr.lines().last()),
+            ("", headline),
+            "{ran:?}"
+        );
+    }
+
+    // Without a baseline, every cluster is listed.
+    let text = sandbox.run(&["--format", "text", "new"]).stdout;
+    assert!(
+        text.starts_with("3 clusters") && text.contains("mail"),
+        "{text}"
+    );
+}
+
+#[test]
+fn caution_is_still_a_warning_for_programs() {
+    let sandbox = fleet(&CLUSTER.replace("ip=192.0.2.1 ", "ip=192.0.2.9 "));
+    let text = review(&sandbox, "text");
+    assert!(
+        text.code == 0 && text.stdout.contains("caution: ") && !text.stdout.contains("warning: "),
+        "{text:?}"
+    );
+    let concise = review(&sandbox, "concise");
+    assert!(
+        concise
+            .stdout
+            .starts_with("new/web/cib.crm:1:1: warning[regression] "),
+        "{concise:?}"
+    );
+    assert!(
+        concise
+            .stderr
+            .lines()
+            .last()
+            .unwrap()
+            .starts_with("Passed with a caution: `web`: "),
+        "{concise:?}"
+    );
+    assert!(!review(&sandbox, "json").stdout.contains("caution"));
+}
+
+#[test]
+fn unchanged_cluster_that_decides_the_result_is_named() {
+    let sandbox = fleet(CLUSTER);
+    let check = "[[check]]\nid = \"no-password\"\nmessage = \"use a script\"\nagent = \"fence_ipmilan\"\nparams.password = { absent = true }\n";
+    for (optional, code, line) in [
+        (
+            "",
+            2,
+            "Incomplete: `mail`: `--strict` requires an answer for `own/no-password`, because it selects no resource; if the check is optional, add `where.count = { min = 1 }` to it",
+        ),
+        (
+            "where.count = { min = 1 }\n",
+            0,
+            "Passed: no services are affected",
+        ),
+    ] {
+        sandbox.write(
+            "new/mail/cib-lint.toml",
+            format!("strict = true\n{check}{optional}"),
+        );
+        let ran = review(&sandbox, "text");
+        assert_eq!(
+            (ran.code, ran.stdout.lines().last()),
+            (code, Some(line)),
+            "{ran:?}"
+        );
+    }
+}
