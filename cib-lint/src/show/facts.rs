@@ -1,7 +1,9 @@
 //! The rows about the cluster as a whole: platform, nodes, quorum and fencing.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
+use cib_model::Cluster;
+use cib_model::cib::Setting;
 use cib_model::cluster::{NodeCondition, NodeKind};
 use cib_model::resolved::Model;
 use cib_model::value::{Boolean, DateTime, Scalar as _};
@@ -90,6 +92,7 @@ pub(super) fn of(project: &Project<'_>) -> (String, Vec<(&'static str, String)>)
     let rows = [
         ("platform", platform.collect()),
         ("nodes", nodes(project)),
+        ("capacity", capacities(cluster)),
         ("quorum", quorum),
         ("fencing", fencing),
         ("defaults", defaults.collect()),
@@ -149,6 +152,33 @@ fn nodes(project: &Project<'_>) -> Vec<String> {
         }
     }
     parts
+}
+
+/// Formats a capacity or a demand, such as `cpu=2 memory=16`. `None` if it is empty, or does not affect the placement.
+pub(super) fn utilization(cluster: &Cluster<'_>, amounts: &[Setting<'_>]) -> Option<String> {
+    if amounts.is_empty() || cluster.counts_utilization() == Some(false) {
+        return None;
+    }
+    let pairs = amounts
+        .iter()
+        .map(|amount| format!("{}={}", amount.name, amount.value.as_str()));
+    Some(pairs.collect::<Vec<_>>().join(" "))
+}
+
+fn capacities(cluster: &Cluster<'_>) -> Vec<String> {
+    let mut nodes = BTreeMap::<_, Vec<_>>::new();
+    for node in cluster.nodes().unwrap_or_default() {
+        if let Some(capacity) = utilization(cluster, &cluster.capacities(node)) {
+            nodes
+                .entry(capacity)
+                .or_default()
+                .push(node.name.to_string());
+        }
+    }
+    let parts = nodes.iter();
+    parts
+        .map(|(capacity, nodes)| format!("{capacity} on {}", short_comma_list(nodes, 8)))
+        .collect()
 }
 
 fn votes(project: &Project<'_>) -> Vec<String> {

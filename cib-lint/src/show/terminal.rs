@@ -2,7 +2,7 @@
 
 use std::io::{self, Write};
 
-use super::{LinkKind, Overview};
+use super::{LinkKind, Overview, Stack};
 use crate::text::terminal::{Page, Style, pad, visible_width};
 
 /// Writes the overview as text, in lines of at most `width` columns where names allow it.
@@ -20,6 +20,9 @@ pub fn text(overview: &Overview, color: bool, width: usize, out: &mut dyn Write)
         page.row(&format!("  {label}"), labels + 4, text, Style::Normal);
     }
 
+    // The independent resources share one heading, and therefore one column.
+    let independent = overview.stacks.iter().filter(|it| it.links.is_empty());
+    let independent_ids = independent.map(widest_id).max().unwrap_or_default();
     let mut is_independent = false;
     for (stack, number) in overview.stacks.iter().zip(1..) {
         if !std::mem::replace(&mut is_independent, stack.links.is_empty()) {
@@ -33,12 +36,12 @@ pub fn text(overview: &Overview, color: bool, width: usize, out: &mut dyn Write)
             };
             page.line(0, &heading, Style::Strong);
         }
-        let ids = stack
-            .units
-            .iter()
-            .flat_map(|unit| &unit.rows)
-            .map(|row| visible_width(&row.id));
-        let column = ids.max().unwrap_or_default().min(width / 3) + 6;
+        let ids = if is_independent {
+            independent_ids
+        } else {
+            widest_id(stack)
+        };
+        let column = ids.min(width / 3) + 6;
 
         for (at, unit) in stack.units.iter().enumerate() {
             let indent = unit.heading().map_or("  ", |heading| {
@@ -82,4 +85,11 @@ pub fn text(overview: &Overview, color: bool, width: usize, out: &mut dyn Write)
         }
     }
     page.write(out)
+}
+
+fn widest_id(stack: &Stack) -> usize {
+    let rows = stack.units.iter().flat_map(|unit| &unit.rows);
+    rows.map(|row| visible_width(&row.id))
+        .max()
+        .unwrap_or_default()
 }

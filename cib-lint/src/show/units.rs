@@ -9,7 +9,7 @@ use cib_model::secrets::has_secret;
 use cib_model::value::{DateTime, Role};
 use foldhash::HashMap;
 
-use super::{Row, Unit};
+use super::{Row, Unit, facts};
 use crate::linter::project::Project;
 use crate::text::phrases::{count, short_comma_list};
 
@@ -268,6 +268,9 @@ fn row<'c>(
             state.push(format!("{words} {}", short_comma_list(&nodes, 3)));
         }
     }
+
+    let demand = primitive.and_then(|it| facts::utilization(cluster, &cluster.demands(it)));
+    state.extend(demand.map(|demand| format!("uses {demand}")));
 
     Row {
         id: resource.id().to_owned(),

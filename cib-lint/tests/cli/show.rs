@@ -135,3 +135,32 @@ fn pictures_have_no_overlaps_or_cut_text() {
         );
     }
 }
+
+const GUESTS: &str = "\
+node 1: a utilization memory=48
+node 2: b utilization memory=48
+primitive git systemd:git utilization memory=16
+primitive documents systemd:documents
+primitive a-long-name-in-a-stack systemd:db
+primitive app systemd:app
+order first Mandatory: a-long-name-in-a-stack app
+property cib-bootstrap-options: stonith-enabled=false placement-strategy=balanced
+";
+
+#[test]
+fn independent_resources_share_one_column() {
+    let text = run(GUESTS, &[]);
+    let column = |agent: &str| text.lines().find_map(|line| line.find(agent)).unwrap();
+    assert_eq!(column("systemd:git"), column("systemd:documents"), "{text}");
+    // A stack has its own width.
+    assert!(column("systemd:git") < column("systemd:app"), "{text}");
+}
+
+#[test]
+fn shows_capacity_only_if_it_affects_placement() {
+    let text = run(GUESTS, &[]);
+    assert!(text.contains("capacity  memory=48 on a, b\n"), "{text}");
+    assert!(text.contains("systemd:git · uses memory=16\n"), "{text}");
+    let text = run(&GUESTS.replace("balanced", "default"), &[]);
+    assert!(!text.contains("memory"), "{text}");
+}
