@@ -10,6 +10,7 @@
 //! | `diagnosis` | finds the state of each service and node, and its direct cause (`causes`) |
 //! | `remedy`, `effect` | give the command that removes a cause, and simulate it |
 //! | `availability`, `failover`, `risks` | find what the cluster could not survive in its present state |
+//! | `subject` | selects the resource or node that a report is limited to |
 //! | `build` | groups the consequences under their root causes |
 //! | `outages`, `headline`, `summary` | count the services by state, and write the first line and the next actions |
 //! | `health`, `monitoring` | reduce the report to numbers and a verdict, and write them for Nagios and Prometheus |
@@ -61,14 +62,13 @@ mod probed;
 mod remedy;
 mod risks;
 mod snapshot;
+mod subject;
 mod summary;
 mod terminal;
 mod wording;
 
-#[cfg(feature = "cli")]
-pub(crate) use build::find_resource;
 use cib_model::cluster::FencingHistory;
-use cib_model::text::Language;
+use cib_model::text::{Language, quote_value};
 use cib_model::value::DateTime;
 pub(crate) use forecast::pending_fencing;
 pub use history::event::{Certainty, Event, EventKind};
@@ -79,6 +79,8 @@ pub use json::json;
 pub use logs::LogLine;
 pub use monitoring::{NoReport, Verdict, nagios, prometheus};
 use serde::Serialize;
+#[cfg(feature = "cli")]
+pub(crate) use subject::find_resource;
 pub use terminal::text;
 
 use crate::drill::PlacedInstance;
@@ -116,6 +118,8 @@ pub struct StatusOptions {
     pub is_verbose: bool,
     /// Whether [`StatusReport::history`] gets a copy of all events. Only JSON shows it.
     pub(crate) lists_events: bool,
+    /// Whether [`resource`](Self::resource) can also name a node. A history cannot be limited to one.
+    pub(crate) accepts_node: bool,
 }
 
 impl StatusOptions {
@@ -132,6 +136,7 @@ impl StatusOptions {
             until: None,
             is_verbose: false,
             lists_events: true,
+            accepts_node: false,
         }
     }
 }
@@ -232,6 +237,9 @@ pub struct Next {
     pub actions: Vec<Action>,
     /// The same information as sentences.
     pub messages: Vec<String>,
+    /// The sentences without the causes that the problems above them state.
+    #[serde(skip)]
+    short_messages: Vec<String>,
 }
 
 /// A root cause, with the resource or node that it affects first.
@@ -261,6 +269,8 @@ pub struct Problem {
     pub step: Option<Step>,
     /// The other resources that the cause affects, each after the one that it depends on.
     pub consequences: Vec<Consequence>,
+    #[serde(skip)]
+    is_fence_device: bool,
 }
 
 /// A resource that is affected by the cause of a [`Problem`].
@@ -422,18 +432,48 @@ impl StatusReport {
     }
 
     /// Returns the summary. Without an alarm, it also names the most important condition or risk.
-    fn headline(&self) -> String {
+    pub(crate) fn headline(&self) -> String {
         if self.has_alarm() {
             return self.summary.clone();
         }
         format!("{}{}", self.summary, self.health.caveat)
     }
 
+    /// Returns the problems as people read them: a command appears only the first time.
+    fn blocks(&self) -> Vec<Problem> {
+        let mut first_with_commands = foldhash::HashMap::default();
+        let mut blocks = Vec::new();
+        for problem in &self.problems {
+            let mut block = problem.clone();
+            if let Some(step) = block.step.as_mut().filter(|it| !it.commands.is_empty()) {
+                let first = first_with_commands.entry(step.commands.clone());
+                let first = *first.or_insert(problem);
+                if !std::ptr::eq(first, problem) {
+                    // The block of a node that waits for a disabled device says all about that device.
+                    if problem.is_fence_device && !problem.alarm && problem.consequences.is_empty()
+                    {
+                        continue;
+                    }
+                    let noun = if step.commands.len() == 1 {
+                        "command"
+                    } else {
+                        "commands"
+                    };
+                    let subject = quote_value(first.subject());
+                    step.advice = format!("{}: the same {noun} as for {subject}", step.advice);
+                    step.commands.clear();
+                }
+            }
+            blocks.push(block);
+        }
+        blocks
+    }
+
     /// Returns the heading and the sentences of each list below the problems, except the empty ones.
     fn lists(&self) -> impl Iterator<Item = (&'static str, &Vec<String>)> {
         let lists = [
             ("Why", &self.placement),
-            ("Next", &self.next.messages),
+            ("Next", &self.next.short_messages),
             ("At risk", &self.risks),
         ];
         lists.into_iter().filter(|(_, lines)| !lines.is_empty())

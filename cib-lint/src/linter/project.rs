@@ -14,7 +14,7 @@ use super::analysis::{AnalysedFile, AnalysisCache, free_xml_trees};
 use super::related::RelatedFiles;
 use super::review::plays::locate_in_parts;
 use super::{Config, whole};
-use crate::report::not_checked::{Cause, NotChecked, lines, syntax, unjudged};
+use crate::report::not_checked::{Cause, NotChecked, lines, plays, syntax, unjudged};
 use crate::text::sanitize::plain;
 
 /// A cluster with its related files, interpreted as a [`Config`] specifies. See [`Project::load`].
@@ -149,6 +149,8 @@ pub(crate) struct Loader<'l> {
     pub(crate) others: &'l [SourceFile],
     /// The XML file among the sources, if an earlier step has read it with the same files and settings.
     pub(crate) analysed: Option<&'l AnalysedFile>,
+    /// Whether the tasks and files of a playbook that could not be followed or read count as [`Project::unread`].
+    pub(crate) lists_gaps_of_play: bool,
     /// Whether a line that cannot be read is an error.
     is_strict: bool,
 }
@@ -160,6 +162,7 @@ impl<'l> Loader<'l> {
             config,
             others: &[],
             analysed: None,
+            lists_gaps_of_play: false,
             is_strict: true,
         }
     }
@@ -221,6 +224,13 @@ impl<'l> Loader<'l> {
         }
         unread.extend(syntax::host_entries(sources, hosts, &secrets));
         unread.extend(unjudged::filtered(source.name(), cluster));
+        if self.lists_gaps_of_play
+            && let Some((play, translation)) = Play::of_ansible(source).zip(translation)
+        {
+            let entries = plays::entries(source, play, translation).into_iter();
+            let gaps = entries.filter(NotChecked::leaves_cluster_open);
+            unread.extend(gaps.map(|entry| entry.redacted(&secrets)));
+        }
         if is_trimmed {
             let message = format!("skipped the text around the XML in {}", source.name());
             unread.push(NotChecked::new(Cause::Skipped, source.name(), message));

@@ -3,14 +3,13 @@
 mod groups;
 
 use cib_model::Cluster;
-use cib_model::cluster::{ActiveInstance, ClusterResource, RecordedFailure};
+use cib_model::cluster::{ActiveInstance, RecordedFailure};
 use cib_model::drill::{Drill, PlanAction};
 use cib_model::input::{Companions, HostFiles};
 use cib_model::internal::{
     StableSort as _, assumes_votes, changed_cluster, lacks_quorum, with_files_of,
 };
 use cib_model::secrets::Secrets;
-use cib_model::text::{quote_value, suggest};
 use cib_model::value::{self, DateTime};
 
 use super::causes::{Investigator, Subject};
@@ -20,6 +19,7 @@ use super::health::Health;
 use super::history::timeline::Timeline;
 use super::risks::Risks;
 use super::snapshot::{Snapshot, execution_date};
+use super::subject::{Focus, concerns_node};
 use super::{
     Consequence, FailedOperation, Next, Problem, StatusError, StatusOptions, StatusReport, Step,
     effect, headline, summary, wording,
@@ -83,23 +83,23 @@ impl StatusReport {
         });
         let cluster = at_own_time.as_ref().unwrap_or(cluster);
 
-        let selected = options
-            .resource
-            .as_deref()
-            .map(|id| find_resource(cluster, id))
-            .transpose()?;
+        let focus = Focus::find(cluster, options)?;
         let mut snapshot = Snapshot::new(cluster, options.now);
         snapshot.is_current |= options.is_current;
         snapshot.fencing_history = options.fencing_history.as_ref();
         let drill = Drill::at(cluster, snapshot.now, 0);
         let forecast = Forecast::new(&snapshot, &drill);
         let investigator = Investigator::new(&snapshot, &forecast, &drill, options.commands);
-        let services = selected.map_or_default(|it| snapshot.services_in(it));
-        let placement = services
-            .first()
+        let services = focus.services(&snapshot);
+        let of_resource = matches!(focus, Focus::Resource(_)).then_some(&services[..]);
+        let placement = of_resource
+            .and_then(<[_]>::first)
             .map(|it| summary::placement(&investigator, *it));
-        let filter = selected.map(|_| &services[..]);
-        let mut groups = groups::by_root_cause(&snapshot, investigator.diagnose(&services), filter);
+        let diagnoses = investigator.diagnose(&services);
+        let mut groups = groups::by_root_cause(&snapshot, diagnoses, of_resource);
+        if let Focus::Node(node) = focus {
+            groups.retain(|group| group.iter().any(|it| concerns_node(&snapshot, it, node)));
+        }
         // A fence device alone takes no service down, so it must not be named as the first cause of an outage.
         groups.stable_sort_by_key(|group| {
             let is_device = |it: &Diagnosis<'_>| it.subject.is_fence_device(&snapshot);
@@ -116,19 +116,17 @@ impl StatusReport {
             log::debug!("limit: only the commands for {MAX_SIMULATED} problems are simulated");
         }
 
-        let state = match selected {
-            Some(resource) => headline::of_resource(&investigator, resource, &groups),
-            None => headline::of_cluster(&investigator, &groups),
+        let state = match focus {
+            Focus::Node(node) => headline::of_node(&investigator, node, &groups),
+            Focus::Resource(resource) => headline::of_resource(&investigator, resource, &groups),
+            Focus::Cluster => headline::of_cluster(&investigator, &groups),
         };
         let problems = groups.iter().enumerate();
         Ok(Self {
             pacemaker: cluster.version.to_string(),
             summary: builder.message(&state.text),
             now: builder.now(),
-            next: builder.next(
-                investigator.doubt().as_deref(),
-                &summary::next(&investigator, &groups),
-            ),
+            next: builder.next(&investigator, &groups),
             problems: problems
                 .map(|(at, it)| builder.problem(it, at < MAX_SIMULATED))
                 .collect(),
@@ -164,20 +162,6 @@ pub(super) fn check_complete(cluster: &Cluster<'_>) -> Result<(), StatusError> {
     } else {
         Err(StatusError::Incomplete(name()))
     }
-}
-
-pub(crate) fn find_resource<'v>(
-    cluster: &'v Cluster<'v>,
-    id: &str,
-) -> Result<&'v ClusterResource<'v>, StatusError> {
-    cluster.resource(id).ok_or_else(|| {
-        let mut message = format!("{} is not a resource or a file", quote_value(id));
-        if let Some(similar) = suggest(id, cluster.resources().iter().map(ClusterResource::id)) {
-            message = format!("{message}; did you mean {}?", quote_value(similar));
-        }
-        cluster.secrets().hide_in_message(&mut message);
-        StatusError::UnknownResource(message)
-    })
 }
 
 struct Builder<'b, 'v> {
@@ -258,7 +242,10 @@ impl Builder<'_, '_> {
         now
     }
 
-    fn next(&self, doubt: Option<&str>, messages: &[String]) -> Next {
+    fn next(&self, investigator: &Investigator<'_, '_>, groups: &[Vec<Diagnosis<'_>>]) -> Next {
+        let doubt = investigator.doubt();
+        let doubt = doubt.as_deref();
+        let messages = summary::next(investigator, groups);
         let forecast = self.forecast;
         let mut fenced: Vec<_> = forecast
             .fenced
@@ -276,7 +263,8 @@ impl Builder<'_, '_> {
                 .filter(|_| doubt.is_none())
                 .map(|it| self.action(it))
                 .collect(),
-            messages: self.messages(messages),
+            messages: self.messages(&messages),
+            short_messages: self.messages(&summary::without_causes(investigator, groups, messages)),
         }
     }
 
@@ -337,6 +325,7 @@ impl Builder<'_, '_> {
             log: Vec::new(),
             step: self.step(root, is_simulated),
             consequences: consequences.collect(),
+            is_fence_device: root.subject.is_fence_device(self.snapshot),
         }
     }
 

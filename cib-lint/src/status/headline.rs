@@ -1,6 +1,6 @@
 //! The first line of a status report: why services are down or stopping, or else the most important condition.
 
-use cib_model::cluster::ClusterResource;
+use cib_model::cluster::{ClusterNode, ClusterResource, NodeCondition};
 use cib_model::text::quote_value;
 use cib_model::value::Role;
 
@@ -326,6 +326,58 @@ pub(super) fn of_resource<'v>(
         .or(stopping)
         .map(|root| root.explanation.summary.clone());
     Summary::good(state).with_problem(problem)
+}
+
+/// Returns the summary for one node. `groups` has only the problems that concern it.
+pub(super) fn of_node(
+    investigator: &Investigator<'_, '_>,
+    node: &ClusterNode<'_>,
+    groups: &[Vec<Diagnosis<'_>>],
+) -> Summary {
+    for group in groups {
+        let is_own =
+            |it: &Diagnosis<'_>| matches!(&it.subject, Subject::Node(name) if node.is_named(name));
+        if let Some(index) = group.iter().position(is_own) {
+            let state = &group[index].explanation.summary;
+            return Summary::bad(match index {
+                0 => state.clone(),
+                _ => format!("{state}: {}", group[0].explanation.summary),
+            });
+        }
+    }
+
+    let snapshot = investigator.snapshot;
+    let unavailable = investigator
+        .conditions
+        .iter()
+        .find_map(|condition| match condition {
+            Condition::Nodes(state, nodes) if nodes.contains(&&*node.name) => {
+                Some(state.to_string())
+            }
+            _ => None,
+        });
+    let condition = snapshot.condition(&node.name);
+    let is_offline = matches!(condition, None | Some(NodeCondition::Offline));
+    let state =
+        unavailable.unwrap_or_else(|| if is_offline { "offline" } else { "online" }.to_owned());
+    let mut text = format!("{} is {state}", quote_value(&node.name));
+
+    let mut running = Vec::new();
+    for service in snapshot.services.iter().filter(|it| !it.is_fence_device()) {
+        let mut instances = snapshot.working(service).chain(service.containers());
+        if instances.any(|instance| node.is_named(instance.node)) {
+            running.push(service.id());
+        }
+    }
+    // Another partition, or the node itself, may still run what the status does not show.
+    if !is_offline {
+        text = match running[..] {
+            [] => format!("{text}, and runs no service"),
+            _ => format!("{text}, and runs {}", names(running)),
+        };
+    }
+    // After "but", a clause about the cluster would read as one about the node.
+    Summary::bad(text).with_problem(first_alarm(groups))
 }
 
 /// Returns the clauses to append to a summary without an alarm: the most important condition or risk, and what limits an

@@ -186,6 +186,7 @@ impl StatusReport {
         self.health.is_known = false;
         self.health.caveat.clear();
         self.next.messages.clear();
+        self.next.short_messages.clear();
         self.risks.clear();
     }
 }

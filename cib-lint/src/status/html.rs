@@ -16,7 +16,7 @@ pub(crate) fn section(report: &StatusReport) -> (Html, Html) {
     @if report.history.is_some() {
         (history(report))
     }
-    @for problem in &report.problems {
+    @for problem in &report.blocks() {
         table {
             (row(problem.subject(), (problem, problem.state), &problem.message, problem.step.as_ref()))
             @for line in &problem.log {

@@ -20,6 +20,7 @@ use super::failover::{Failover, Gap, without_other_node};
 use super::fencing::{self, DeviceFault, Outlook};
 use super::forecast::Forecast;
 use super::snapshot::Snapshot;
+use super::summary::explains_fencing;
 use super::wording::{self, names, names_are};
 use crate::conditions::leftover_bans;
 use crate::linter::core_checks::verdict::{Fenceability, NodeVerdict, describe_rules};
@@ -75,7 +76,7 @@ impl Risks {
                 ));
             }
         }
-        let blocking = risks.add_fencing(snapshot, forecast, verdicts);
+        let blocking = risks.add_fencing(snapshot, forecast, groups, verdicts);
         for device in snapshot.cluster.fence_devices() {
             risks
                 .messages
@@ -232,6 +233,7 @@ impl Risks {
         &mut self,
         snapshot: &Snapshot<'v>,
         forecast: &Forecast<'v>,
+        groups: &[Vec<Diagnosis<'_>>],
         verdicts: &[NodeVerdict],
     ) -> Vec<&'v str> {
         const CONSEQUENCE: &str = "so if that node fails, its resources may not fail over";
@@ -258,6 +260,12 @@ impl Risks {
             return Vec::new();
         }
 
+        let explained: Vec<_> = forecast
+            .fenced
+            .iter()
+            .filter(|fencing| explains_fencing(groups, fencing.node))
+            .filter_map(|fencing| Outlook::new(snapshot, fencing.node).fault)
+            .collect();
         let mut blocking = Vec::new();
         let mut uncovered = Vec::new();
         for node in nodes {
@@ -272,6 +280,17 @@ impl Risks {
                     self.messages.push(message);
                 }
                 _ if outlook.fault == Some(DeviceFault::Missing) => uncovered.push(node),
+                Some(_)
+                    if outlook.failed.is_empty()
+                        && outlook
+                            .fault
+                            .as_ref()
+                            .is_some_and(|it| explained.contains(it)) =>
+                {
+                    let node = quote_value(node);
+                    let message = format!("{node} depends on the same fence device, {CONSEQUENCE}");
+                    self.messages.push(message);
+                }
                 Some(details) => {
                     if let Some(verdict) = verdicts.iter().find(|verdict| verdict.node == node)
                         && let Some(advice) = outlook.advice(verdict)

@@ -61,6 +61,30 @@ fn actions_in_progress(snapshot: &Snapshot<'_>) -> Vec<String> {
         .collect()
 }
 
+/// Returns whether the fencing of a node is a root cause, so that the report states its reason and its obstacles.
+pub(super) fn explains_fencing(groups: &[Vec<Diagnosis<'_>>], node: &str) -> bool {
+    let mut roots = groups.iter().map(|group| &group[0].subject);
+    roots.any(|root| matches!(root, Subject::Node(name) if name.eq_ignore_ascii_case(node)))
+}
+
+/// Shortens the result of [`next`], which starts with one line for each fenced node, by what the problems state.
+pub(super) fn without_causes(
+    investigator: &Investigator<'_, '_>,
+    groups: &[Vec<Diagnosis<'_>>],
+    mut lines: Vec<String>,
+) -> Vec<String> {
+    for (line, fencing) in lines.iter_mut().zip(&investigator.forecast.fenced) {
+        if explains_fencing(groups, fencing.node) {
+            let node = quote_value(fencing.node);
+            *line = match Outlook::new(investigator.snapshot, fencing.node).summary() {
+                Some(_) => format!("{node} must be fenced first"),
+                None => format!("Pacemaker tries to fence {node}"),
+            };
+        }
+    }
+    lines
+}
+
 /// Describes what Pacemaker does next.
 pub(super) fn next(
     investigator: &Investigator<'_, '_>,

@@ -36,7 +36,8 @@ pub fn text(
     };
     // Scripts and pagers show the first line alone, so it is not wrapped.
     page.line(0, &unquoted(&report.headline()), style);
-    let rows = report.problems.iter().flat_map(|problem| {
+    let problems = report.blocks();
+    let rows = problems.iter().flat_map(|problem| {
         let others = problem
             .consequence_rows()
             .map(|(names, first)| (short_comma_list(&names, MAX_NAMES), first.state));
@@ -53,7 +54,7 @@ pub fn text(
         states = states.max(state.label(false).len());
     }
 
-    for problem in &report.problems {
+    for problem in &problems {
         page.blank_line();
         add_problem(&mut page, problem, (names, states));
     }

@@ -16,6 +16,7 @@ mod explain;
 mod export;
 mod fencing;
 mod fix;
+mod folders;
 mod growth;
 mod input;
 mod like_library;

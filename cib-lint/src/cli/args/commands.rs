@@ -28,7 +28,7 @@ Examples:
     Show(ShowArgs),
     /// Show what is down, why, and what to do
     #[command(
-        override_usage = "cib-lint status [OPTIONS] [RESOURCE] PATH...\n       cib-lint status [OPTIONS] [RESOURCE] --live",
+        override_usage = "cib-lint status [OPTIONS] [RESOURCE|NODE] PATH...\n       cib-lint status [OPTIONS] [RESOURCE|NODE] --live",
         after_help = "\
 Exit status:
   0  nothing has failed; services can be stopped on purpose, with those that depend on them
@@ -37,7 +37,8 @@ Exit status:
 
 Examples:
   cib-lint status --live                      the running cluster
-  cib-lint status vip --live                  one resource
+  cib-lint status vip --live                  one resource, or one node
+  cib-lint status clusters/                   each cluster in a folder
   cib-lint status --history report.tar.bz2    what happened, in order"
     )]
     Status(super::status::StatusArgs),
@@ -55,6 +56,7 @@ Exit status:
 
 Examples:
   cib-lint fencing cib.xml corosync.conf
+  cib-lint fencing clusters/
   cib-lint fencing --live -o svg:fencing.svg
   cib-lint fencing --live --probe"
     )]
@@ -84,6 +86,7 @@ Exit status:
 
 Examples:
   cib-lint drill cib.xml                         every event
+  cib-lint drill clusters/                       each cluster in a folder
   cib-lint drill --event 'web1 fails' cib.xml    one event, with its scores
   cib-lint drill --event 'shop fails on web1' cib.xml
   cib-lint drill --why shop cib.xml              why shop runs where it does"
@@ -223,7 +226,10 @@ impl ClusterArgs {
     }
 }
 
+const CLUSTERS: &str = "The CIB, a folder with one or more clusters or playbooks, or a support archive; `-` reads standard input";
+
 #[derive(Debug, clap::Args)]
+#[command(mut_arg("paths", |paths| paths.help(CLUSTERS)))]
 pub(in crate::cli) struct FencingArgs {
     #[command(flatten)]
     pub(in crate::cli) cluster: ClusterArgs,
@@ -252,6 +258,7 @@ pub(in crate::cli) struct NeedsArgs {
 }
 
 #[derive(Debug, clap::Args)]
+#[command(mut_arg("paths", |paths| paths.help(CLUSTERS)))]
 pub(in crate::cli) struct DrillArgs {
     #[command(flatten)]
     pub(in crate::cli) cluster: ClusterArgs,

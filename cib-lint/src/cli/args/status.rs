@@ -9,8 +9,8 @@ use super::ClusterArgs;
 use super::report::ReportArgs;
 use super::values::{Tool, now};
 
-const PATHS: &str = "A CIB with its status section, a pe-input file, a folder or a support archive; `-` reads standard \
-                     input. To report on one resource, add its id";
+const PATHS: &str = "A CIB with its status section, a pe-input file, a folder with one or more clusters, or a support archive; \
+                     `-` reads standard input. To report on one resource or node, add its name";
 
 #[derive(Debug, clap::Args)]
 #[command(mut_arg("paths", |paths| paths.help(PATHS)))]

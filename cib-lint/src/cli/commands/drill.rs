@@ -1,17 +1,22 @@
 //! `cib-lint drill`: what the cluster does when a node or a service fails.
 
+use std::io::{self, Write};
+
 use cib_model::Cluster;
 use cib_model::cluster::NodeStatus;
 
-use super::report;
-use crate::cli::CommandResult;
+use super::report::{self, Answer};
 use crate::cli::args::{Color, DrillArgs, TableFormat};
-use crate::cli::output::{self, Access};
+use crate::cli::output;
 use crate::cli::parallel;
+use crate::cli::settings::scope::SettingsScope;
+use crate::cli::{CommandResult, EXIT_ERROR};
 use crate::drill::failures::{Limit, Verdict};
 use crate::drill::result_line::result_line;
 use crate::drill::{self, DrillGate, DrillReport, Placements};
-use crate::report::not_checked::unjudged;
+use crate::linter::project::Project;
+use crate::render::TerminalOptions;
+use crate::report::not_checked::{NotChecked, Topic, unjudged};
 use crate::report::outcome::Outcome;
 use crate::system::terminal::wrap;
 use crate::text::phrases::list;
@@ -71,8 +76,8 @@ fn scenario_heading(report: &DrillReport) -> &'static str {
     }
 }
 
-/// Prints what fails `--fail-on`. An unknown result is an error, since it must not pass.
-fn print_verdict(verdict: &Verdict) -> CommandResult<()> {
+/// Adds what fails `--fail-on` to the answer. An unknown result is an error, since it must not pass.
+fn add_verdict(answer: &mut Answer<'_, TableFormat>, verdict: &Verdict) {
     let all: Vec<_> = verdict.failures.iter().chain(&verdict.undecided).collect();
     let mut lines: Vec<_> = all
         .iter()
@@ -85,11 +90,11 @@ fn print_verdict(verdict: &Verdict) -> CommandResult<()> {
     if !all.is_empty() {
         lines.push("to accept a result, add `[[drill.allow]]` with its `event`, `subject` and `reason` to cib-lint.toml".to_owned());
     }
-    output::print_messages(&lines);
     if verdict.failures.is_empty() && !all.is_empty() {
-        return Err("`--fail-on` cannot decide: the result of some events is not known".into());
+        lines.push("`--fail-on` cannot decide: the result of some events is not known".to_owned());
+        answer.exit_status = EXIT_ERROR;
     }
-    Ok(())
+    answer.remarks.splice(..0, lines);
 }
 
 fn gate(args: &DrillArgs) -> DrillGate {
@@ -117,78 +122,103 @@ pub(in crate::cli) fn run(args: &DrillArgs, color: Color) -> CommandResult {
         return Err(plain(&message).into());
     }
 
-    report::run_with_settings(&args.cluster, |project, mut not_checked, scope| {
-        report::print_assumptions(&not_checked);
-        let cluster = project.cluster;
-        // Without node states, the drill begins with a cold start of all nodes.
-        if cluster.node_statuses().is_empty()
-            && let Some(entry) = unjudged::lost_quorum(project.source.name(), cluster)
-        {
-            output::print_message(&entry);
-            not_checked.push(entry);
+    let event = args.event.as_ref().map(|_| "`--event`");
+    let question = event.or(args.why.as_ref().map(|_| "`--why`"));
+    report::run_for_each(
+        &args.cluster,
+        (&args.report, args.format),
+        question,
+        color,
+        |project, not_checked, scope| simulate(args, project, not_checked, scope),
+    )
+}
+
+fn simulate<'a>(
+    args: &'a DrillArgs,
+    project: &Project<'_>,
+    mut not_checked: Vec<NotChecked>,
+    scope: &SettingsScope,
+) -> CommandResult<Answer<'a, TableFormat>> {
+    report::print_assumptions(&not_checked);
+    for entry in &project.unread {
+        if entry.topic == Topic::UnfollowedTasks {
+            output::print_message(entry);
         }
-        let now = args.cluster.settings.now;
-        let has_json = args
-            .report
-            .formats(args.format)
-            .any(|format| format == TableFormat::Json);
-        let placements = if has_json {
-            Placements::Complete
-        } else {
-            Placements::Affected
-        };
-        let report = parallel::with_progress("simulating", || match (&args.event, &args.why) {
-            (None, None) => Ok(DrillReport::with_placements(cluster, placements, now)),
-            (event, why) => DrillReport::asked_at(
-                cluster,
-                event.as_deref().unwrap_or_else(|| default_event(cluster)),
-                why.as_deref(),
-                now,
-            ),
-        })?;
-        let report = report.ok_or_else(|| IncompleteCib::new(project.source.name(), cluster))?;
-        let report = report.with_files(project);
-        let (enforced, verdict) = report.judge(gate(args), &|event, subject| {
-            let mut cases = scope.known_cases.iter();
-            cases.any(|case| case.event.matches(event) && case.subject.matches(subject))
-        });
-        let outcome = match enforced {
-            Outcome::Failed if args.report.exit_zero => Outcome::Passed,
-            outcome => outcome,
-        };
-        let [enforced, outcome] = [enforced, outcome].map(|it| it.with_unread(&project.unread));
-        report::write(
-            (&args.report, args.format),
-            args.cluster.inputs(),
-            Access::LikeInputs,
-            color,
-            |format, look, out| match format {
-                TableFormat::Json => drill::json_with_outcome(&report, enforced, &not_checked, out),
-                TableFormat::Text if args.event.is_none() && args.why.is_none() => {
-                    drill::table(&report, look.color, look.width, out)
-                }
-                TableFormat::Text => {
-                    if args.event.is_some() {
-                        drill::event_table(&report, look.color, look.width, out)?;
-                        writeln!(out)?;
-                    } else {
-                        writeln!(out, "{}\n", scenario_heading(&report))?;
-                    }
-                    drill::scores_table(&report, look.color, look.width, out)?;
-                    if !report.scores.is_empty() {
-                        writeln!(out)?;
-                    }
-                    writeln!(
-                        out,
-                        "{}",
-                        wrap(&result_line(&report, outcome), 2, look.width)
-                    )
-                }
-            },
-        )?;
-        print_verdict(&verdict)?;
-        // Skip the destructors: the process is about to exit.
-        std::mem::forget(report);
-        Ok(outcome == Outcome::Failed)
-    })
+    }
+    let cluster = project.cluster;
+    // Without node states, the drill begins with a cold start of all nodes.
+    if cluster.node_statuses().is_empty()
+        && let Some(entry) = unjudged::lost_quorum(project.source.name(), cluster)
+    {
+        output::print_message(&entry);
+        not_checked.push(entry);
+    }
+    let now = args.cluster.settings.now;
+    let has_json = args
+        .report
+        .formats(args.format)
+        .any(|format| format == TableFormat::Json);
+    let placements = if has_json {
+        Placements::Complete
+    } else {
+        Placements::Affected
+    };
+    let report = parallel::with_progress("simulating", || match (&args.event, &args.why) {
+        (None, None) => Ok(DrillReport::with_placements(cluster, placements, now)),
+        (event, why) => DrillReport::asked_at(
+            cluster,
+            event.as_deref().unwrap_or_else(|| default_event(cluster)),
+            why.as_deref(),
+            now,
+        ),
+    })?;
+    let report = report.ok_or_else(|| IncompleteCib::new(project.source.name(), cluster))?;
+    let report = report.with_files(project);
+    let (enforced, verdict) = report.judge(gate(args), &|event, subject| {
+        let mut cases = scope.known_cases.iter();
+        cases.any(|case| case.event.matches(event) && case.subject.matches(subject))
+    });
+    let outcome = match enforced {
+        Outcome::Failed if args.report.exit_zero => Outcome::Passed,
+        outcome => outcome,
+    };
+    let [enforced, outcome] = [enforced, outcome].map(|it| it.with_unread(&project.unread));
+
+    let mut answer = Answer::new(
+        result_line(&report, outcome),
+        outcome == Outcome::Failed,
+        &project.unread,
+        move |format, look, out| match format {
+            TableFormat::Json => drill::json_with_outcome(&report, enforced, &not_checked, out),
+            TableFormat::Text => write_text(args, &report, outcome, look, out),
+        },
+    );
+    add_verdict(&mut answer, &verdict);
+    Ok(answer)
+}
+
+fn write_text(
+    args: &DrillArgs,
+    report: &DrillReport,
+    outcome: Outcome,
+    look: TerminalOptions,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    if args.event.is_some() {
+        drill::event_table(report, look.color, look.width, out)?;
+        writeln!(out)?;
+    } else if args.why.is_some() {
+        writeln!(out, "{}\n", scenario_heading(report))?;
+    } else {
+        return drill::table(report, look.color, look.width, out);
+    }
+    drill::scores_table(report, look.color, look.width, out)?;
+    if !report.scores.is_empty() {
+        writeln!(out)?;
+    }
+    writeln!(
+        out,
+        "{}",
+        wrap(&result_line(report, outcome), 2, look.width)
+    )
 }

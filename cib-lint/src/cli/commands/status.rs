@@ -3,10 +3,11 @@
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
-use super::report;
+use super::report::selection::{self, Fleet, Selection};
+use super::report::{self, Answer};
 use crate::cli::args::status::{StatusArgs, StatusFormat};
 use crate::cli::args::{ClusterArgs, Color};
-use crate::cli::input::{self, fencing_history, logs, series};
+use crate::cli::input::{Inputs, fencing_history, logs, series};
 use crate::cli::output::{self, Access};
 use crate::cli::parallel;
 use crate::cli::settings::{self, scope::SettingsScope};
@@ -15,10 +16,11 @@ use crate::linter::Config;
 use crate::linter::config::system_time;
 use crate::render::{self, TerminalOptions};
 use crate::report::not_checked::{Cause, NotChecked};
+use crate::status::history::series::SavedCib;
 use crate::status::{self, NoReport, StatusError, StatusOptions, StatusReport, Verdict};
 use crate::system::live_cib::LiveCib;
 use crate::system::{crash, live_cib};
-use crate::text::phrases::with_other_cib;
+use crate::text::phrases::{unquoted, with_other_cib};
 
 /// The report. The inner error is the first note about an unreadable input, which has been printed.
 type Diagnosis = CommandResult<Result<StatusReport, String>>;
@@ -38,7 +40,29 @@ pub(in crate::cli) fn run(mut args: StatusArgs, color: Color) -> CommandResult {
     }
 
     let resource = take_resource(&mut args.cluster, args.history);
-    let mut diagnosis = diagnose(&args, resource);
+    let ClusterArgs {
+        paths,
+        settings,
+        live,
+    } = &args.cluster;
+    let mut cibs = paths.clone();
+    cibs.retain(|path| !logs::is_log_file(path));
+    let mut diagnosis = if args.history {
+        let (series, inputs) = series::read(&cibs, *live, settings.archive.unpack_limit);
+        diagnose_one(&args, resource, &series, inputs)
+    } else {
+        match selection::read(&cibs, *live, settings) {
+            Selection::One(inputs) => diagnose_one(&args, resource, &[], inputs),
+            Selection::Several(fleet) => {
+                let question = question(&args, resource.as_deref());
+                match fleet.check_request((&args.report, args.format), question) {
+                    Ok(()) => return run_several(&args, fleet, color),
+                    // A monitoring system needs the error in its own format.
+                    Err(error) => Err(error),
+                }
+            }
+        }
+    };
     if args.cluster.live {
         diagnosis = name_live_cib(diagnosis);
     }
@@ -73,12 +97,61 @@ pub(in crate::cli) fn run(mut args: StatusArgs, color: Color) -> CommandResult {
     })
 }
 
-fn diagnose(args: &StatusArgs, resource: Option<String>) -> Diagnosis {
-    let ClusterArgs {
-        paths,
-        settings,
-        live,
-    } = &args.cluster;
+/// Names the argument that needs one cluster, if there is one.
+fn question(args: &StatusArgs, subject: Option<&str>) -> Option<&'static str> {
+    if subject.is_some() {
+        Some("a report on a resource or node")
+    } else if args.fencing_history.is_some() {
+        Some("`--fencing-history`")
+    } else {
+        let has_log = args
+            .cluster
+            .paths
+            .iter()
+            .any(|path| logs::is_log_file(path));
+        has_log.then_some("a log file")
+    }
+}
+
+fn run_several(args: &StatusArgs, fleet: Fleet, color: Color) -> CommandResult {
+    fleet.run(
+        &args.cluster,
+        (&args.report, args.format),
+        color,
+        |cluster| {
+            let report = diagnose(args, None, &[], cluster.inputs, cluster.home.as_slice())?;
+            Ok(Answer::new(
+                unquoted(&report.headline()),
+                report.has_alarm() && !args.report.exit_zero,
+                &report.not_checked.clone(),
+                move |format, look, out| render(format, Ok(&report), look, out),
+            ))
+        },
+    )
+}
+
+fn diagnose_one(
+    args: &StatusArgs,
+    resource: Option<String>,
+    series: &[SavedCib],
+    inputs: Inputs,
+) -> Diagnosis {
+    inputs.print_notes();
+    if let Some(note) = inputs.notes.iter().find(|it| it.is_unread()) {
+        return Ok(Err(note.to_string()));
+    }
+    diagnose(args, resource, series, inputs, &args.cluster.paths).map(Ok)
+}
+
+/// Builds the report from inputs that were read completely. It quotes the logs in `log_paths`.
+fn diagnose(
+    args: &StatusArgs,
+    resource: Option<String>,
+    series: &[SavedCib],
+    mut inputs: Inputs,
+    log_paths: &[PathBuf],
+) -> CommandResult<StatusReport> {
+    let ClusterArgs { settings, live, .. } = &args.cluster;
     let read_logs = |scanner: &mut _| {
         let local = if *live && !live_cib::is_other() {
             logs::local()
@@ -87,27 +160,12 @@ fn diagnose(args: &StatusArgs, resource: Option<String>) -> Diagnosis {
         };
         if !args.format.is_for_monitoring() {
             logs::read(
-                &[paths.clone(), local].concat(),
+                &[log_paths, &local].concat(),
                 settings.archive.unpack_limit,
                 scanner,
             );
         }
     };
-    let paths: &Vec<_> = &paths
-        .iter()
-        .filter(|path| !logs::is_log_file(path))
-        .cloned()
-        .collect();
-    let (series, mut inputs) = if args.history {
-        series::read(paths, *live, settings.archive.unpack_limit)
-    } else {
-        (Vec::new(), input::read(paths, *live, settings))
-    };
-    inputs.print_notes();
-    if let Some(note) = inputs.notes.iter().find(|it| it.is_unread()) {
-        return Ok(Err(note.to_string()));
-    }
-
     let (fencing_history, unread) = match &args.fencing_history {
         Some(path) => (Some(fencing_history::from_file(path)?), None),
         None => match live.then(fencing_history::from_cluster).flatten() {
@@ -120,6 +178,7 @@ fn diagnose(args: &StatusArgs, resource: Option<String>) -> Diagnosis {
         StatusOptions {
             commands: args.commands.map_or(defaults.commands, Into::into),
             resource,
+            accepts_node: !args.history,
             is_current: *live,
             since: args.since.map(|time| time.resolve(defaults.now)),
             until: args.until.map(|time| time.resolve(defaults.now)),
@@ -137,7 +196,7 @@ fn diagnose(args: &StatusArgs, resource: Option<String>) -> Diagnosis {
             ..scope.linter.config().clone()
         };
         let mut report = parallel::with_progress("reading the history", || {
-            StatusReport::from_history(&series, config, &options(config), read_logs)
+            StatusReport::from_history(series, config, &options(config), read_logs)
         })?;
         output::print_messages(&report.not_checked);
         report.not_checked.extend(inputs.not_checked());
@@ -171,7 +230,7 @@ fn diagnose(args: &StatusArgs, resource: Option<String>) -> Diagnosis {
         report.not_checked.push(entry);
         report.risks.push(message);
     }
-    Ok(Ok(report))
+    Ok(report)
 }
 
 /// Makes the result of `--live` say what was read. Its own advice for a missing status is to use that flag.
@@ -199,12 +258,13 @@ fn settings_path(args: &ClusterArgs) -> Option<PathBuf> {
     )
 }
 
-fn write(
-    args: &StatusArgs,
+fn render(
+    format: StatusFormat,
     report: Result<&StatusReport, NoReport<'_>>,
-    color: Color,
-) -> CommandResult<()> {
-    let render = |format, look: TerminalOptions, out: &mut dyn Write| match (format, report) {
+    look: TerminalOptions,
+    out: &mut dyn Write,
+) -> std::io::Result<()> {
+    match (format, report) {
         (StatusFormat::Nagios, _) => status::nagios(report, out),
         (StatusFormat::Prometheus, _) => status::prometheus(report, out),
         (StatusFormat::Text, Ok(report)) => {
@@ -215,7 +275,14 @@ fn write(
         (StatusFormat::Json, Ok(report)) => status::json(report, out),
         (StatusFormat::Html, Ok(report)) => render::html_status(report, out),
         (_, Err(_)) => Ok(()),
-    };
+    }
+}
+
+fn write(
+    args: &StatusArgs,
+    report: Result<&StatusReport, NoReport<'_>>,
+    color: Color,
+) -> CommandResult<()> {
     let inputs: Vec<_> = args
         .cluster
         .paths
@@ -239,7 +306,7 @@ fn write(
         (&inputs, &args.cluster.settings),
         access,
         color,
-        render,
+        |format, look, out| render(format, report, look, out),
     )
 }
 
@@ -250,7 +317,7 @@ pub(super) fn options(config: &Config) -> StatusOptions {
     options
 }
 
-/// Removes the id of a resource from the paths. It is a word that is not a file; with `--live`, only a history has paths.
+/// Removes the name of a resource or node from the paths. It is a word that is not a file; with `--live`, only a history has paths.
 pub(super) fn take_resource(args: &mut ClusterArgs, has_history: bool) -> Option<String> {
     let at = args.paths.iter().position(|word| {
         let is_name = word.file_name() == Some(word.as_os_str()) && word != Path::new("-");

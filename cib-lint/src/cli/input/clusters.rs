@@ -36,6 +36,8 @@ pub(in crate::cli) struct Inputs {
     pub(in crate::cli) agents: Vec<String>,
     /// The fencing history of the first cluster, if it comes from an archive that has one.
     pub(in crate::cli) fencing_history: Option<FencingHistory>,
+    /// The fencing history of each archive that has one, by the name of its CIB.
+    pub(in crate::cli) archive_histories: HashMap<String, FencingHistory>,
     /// The name of the running CIB, if ACLs may have removed parts of it.
     pub(in crate::cli) filtered_cib: Option<String>,
     /// The files that were read as parts of playbooks and roles.
@@ -437,6 +439,12 @@ impl Inputs {
             .collect()
     }
 
+    /// Takes the fencing history of the cluster with this index, if its archive has one.
+    pub(in crate::cli) fn take_history_of(&mut self, index: usize) -> Option<FencingHistory> {
+        let mut files = self.clusters[index].iter();
+        files.find_map(|file| self.archive_histories.remove(file.source.name()))
+    }
+
     /// Returns the files of all clusters, for a command that expects one.
     pub(in crate::cli) fn into_files(self) -> Vec<InputFile> {
         self.clusters.into_iter().flatten().collect()
@@ -497,12 +505,16 @@ impl Inputs {
     ) {
         let index = self.clusters.len();
         if index == 0 {
-            self.fencing_history = cluster.fencing_history;
+            self.fencing_history.clone_from(&cluster.fencing_history);
         }
         let configuration = cluster.configuration;
         let same = configuration.map_or(index, |it| *known.entry(it).or_insert(index));
         let new = archive.inputs(cluster.files);
         let Some(files) = self.clusters.get_mut(same) else {
+            let cib = new.iter().find(|file| is_cib(&file.source));
+            let name = cib.map(|file| file.source.name().to_owned());
+            self.archive_histories
+                .extend(name.zip(cluster.fencing_history));
             return self.clusters.push(new);
         };
 

@@ -85,6 +85,24 @@ fn refuses_file_without_history() {
 }
 
 #[test]
+fn each_archive_in_a_folder_has_its_own_history() {
+    let sandbox = Sandbox::new(&[]);
+    for (name, event) in [("a", PENDING), ("b", FAILED)] {
+        let cib = edited(&fixture("fencing-failed"), "fs-data", &format!("fs-{name}"));
+        sandbox.write(&format!("{name}/description.txt"), "");
+        sandbox.write(&format!("{name}/pg1/RUNNING"), "");
+        sandbox.write(&format!("{name}/pg1/cib.xml"), cib);
+        sandbox.write(&format!("{name}/pg1/crm_mon.txt"), history(&[event]));
+    }
+    let text = sandbox.run(&["status", "."]).stdout;
+    let last: Vec<_> = text.lines().rev().take(2).collect();
+    assert!(
+        last[0].ends_with("has failed") && last[1].ends_with("has not finished"),
+        "{text}"
+    );
+}
+
+#[test]
 fn reads_history_next_to_cib_in_archive() {
     let cib = fixture("fencing-failed");
     let monitor = |events| {
