@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::DrillReport;
 use super::effect::{Kind, Severity};
-use super::sections::blame;
+use super::sections::{blame, outages};
 use crate::report::outcome::Outcome;
 use crate::text::phrases::{name, short_list, with_other_cib};
 
@@ -14,18 +14,25 @@ const MAX_RESOURCES: usize = 3;
 /// Returns the last line of the report. `outcome` decides the exit status, and can tolerate an outage.
 pub(crate) fn result_line(report: &DrillReport, outcome: Outcome) -> String {
     with_other_cib(
-        describe_outcome(report, outcome),
+        describe_outcome(report, outcome, BTreeSet::new()),
         report.other_cib.as_deref(),
     )
 }
 
-fn describe_outcome(report: &DrillReport, outcome: Outcome) -> String {
+/// Like [`result_line`], for a summary without the events. It also names the services that these take down.
+pub(crate) fn summary_line(report: &DrillReport, outcome: Outcome) -> String {
+    let down = outages(report).map(|harm| harm.subject.clone());
+    describe_outcome(report, outcome, down.collect())
+}
+
+fn describe_outcome(report: &DrillReport, outcome: Outcome, mut down: BTreeSet<String>) -> String {
     let severity = report.worst();
-    let down: BTreeSet<_> = report
-        .gaps()
-        .chain(report.pending_outages())
-        .map(str::to_owned)
-        .collect();
+    down.extend(
+        report
+            .gaps()
+            .chain(report.pending_outages())
+            .map(str::to_owned),
+    );
     let is_unfenceable = report.has(Kind::Unfenceable);
     let fact = match severity {
         Severity::Outage if !down.is_empty() => &format!(

@@ -10,7 +10,7 @@ mod summary;
 mod verdict;
 
 #[cfg(feature = "cli")]
-pub(super) use verdict::blame;
+pub(super) use verdict::{blame, outages};
 
 use super::effect::Severity;
 use super::{DrillReport, EventKind, PlayedEvent};

@@ -235,7 +235,7 @@ fn each_cluster_has_its_own_settings() {
     let lines = summary(&result);
     assert_eq!((result.code, lines.len()), (1, 2), "{result:?}");
     assert!(
-        !lines[0].contains("Failed") && lines[1].contains("Failed"),
+        !lines[0].contains("Failed") && lines[1].ends_with("Failed: an outage of web"),
         "{result:?}"
     );
     assert!(result.stderr.contains("b/cib.crm: b1 fails"), "{result:?}");
@@ -337,10 +337,13 @@ fn one_cluster_keeps_its_output() {
 }
 
 #[test]
-fn history_stays_one_report() {
+fn history_reads_a_folder_as_one_series() {
     let result = fleet().run(&["status", "--history", "."]);
+    assert_eq!((result.code, &*result.stdout), (2, ""));
     assert!(
-        !result.stdout.contains("==>") && !result.stderr.contains("found several"),
+        result
+            .stderr
+            .starts_with("cib-lint: a history needs at least two"),
         "{result:?}"
     );
 }

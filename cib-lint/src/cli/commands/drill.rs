@@ -12,7 +12,7 @@ use crate::cli::parallel;
 use crate::cli::settings::scope::SettingsScope;
 use crate::cli::{CommandResult, EXIT_ERROR};
 use crate::drill::failures::{Limit, Verdict};
-use crate::drill::result_line::result_line;
+use crate::drill::result_line::{result_line, summary_line};
 use crate::drill::{self, DrillGate, DrillReport, Placements};
 use crate::linter::project::Project;
 use crate::render::TerminalOptions;
@@ -185,7 +185,7 @@ fn simulate<'a>(
     let [enforced, outcome] = [enforced, outcome].map(|it| it.with_unread(&project.unread));
 
     let mut answer = Answer::new(
-        result_line(&report, outcome),
+        summary_line(&report, outcome),
         outcome == Outcome::Failed,
         &project.unread,
         move |format, look, out| match format {

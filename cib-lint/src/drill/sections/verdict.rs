@@ -5,7 +5,7 @@ use cib_model::drill::HarmKind;
 use super::events::EventRow;
 use super::groups::group_by;
 use crate::drill::effect::Severity;
-use crate::drill::{DrillReport, PlayedEvent, Reaction};
+use crate::drill::{DrillReport, EventHarm, PlayedEvent, Reaction};
 use crate::text::phrases::{count, line, name, short_list};
 
 /// The maximum number of services that the result names.
@@ -27,8 +27,8 @@ pub(super) fn of(report: &DrillReport, rows: &[EventRow<'_>]) -> (String, Severi
     (verdict, worst)
 }
 
-/// Returns the clause to append to a result with outages, if the present conditions cause any of them.
-pub(in crate::drill) fn blame(report: &DrillReport) -> Option<String> {
+/// Returns the harms that the report lists as outages.
+pub(in crate::drill) fn outages(report: &DrillReport) -> impl Iterator<Item = &EventHarm> {
     // A failure that the cluster does not notice is not listed among the outages.
     let is_noticed = |event: &PlayedEvent| {
         !matches!(
@@ -39,10 +39,15 @@ pub(in crate::drill) fn blame(report: &DrillReport) -> Option<String> {
     let events = report
         .events
         .iter()
-        .filter(|it| !it.event.is_variant() && is_noticed(it));
-    let causes: Vec<_> = events
+        .filter(move |it| !it.event.is_variant() && is_noticed(it));
+    events
         .flat_map(|event| &event.assumed_outcome().harms)
         .filter(|harm| harm.kind.is_outage())
+}
+
+/// Returns the clause to append to a result with outages, if the present conditions cause any of them.
+pub(in crate::drill) fn blame(report: &DrillReport) -> Option<String> {
+    let causes: Vec<_> = outages(report)
         // Such an outage has the cause of another one.
         .filter(|harm| !harm.is_passed_on || harm.conditions.is_some())
         .map(|harm| harm.conditions.as_deref())
