@@ -101,10 +101,15 @@ pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
         (&args.paths, &args.settings),
         Access::LikeInputs,
         color,
-        |format, terminal, out| match format {
-            DiffFormat::Markdown => compare::markdown(&report, out),
-            DiffFormat::Json => compare::json_with_gate(&report, &gate(args, is_strict), out),
-            _ => compare::text(&report, terminal.color, terminal.width, out),
+        |format, terminal, out| {
+            if format == DiffFormat::Json {
+                return compare::json_with_gate(&report, &gate(args, is_strict), out);
+            }
+            report::write_other_cib(args.live, "", out)?;
+            match format {
+                DiffFormat::Markdown => compare::markdown(&report, out),
+                _ => compare::text(&report, terminal.color, terminal.width, out),
+            }
         },
     )?;
     Ok(exit_status(&report, args, gate(args, is_strict)))

@@ -20,7 +20,10 @@ pub(in crate::cli) fn run(args: &NeedsArgs, color: Color) -> CommandResult {
             Access::LikeInputs,
             color,
             |format, look, out| match format {
-                TableFormat::Text => needs::table(&report, look.color, look.width, out),
+                TableFormat::Text => {
+                    report::write_other_cib(args.cluster.live, "", out)?;
+                    needs::table(&report, look.color, look.width, out)
+                }
                 TableFormat::Json => needs::json(&report, &not_checked, out),
             },
         )?;

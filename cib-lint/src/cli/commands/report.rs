@@ -166,6 +166,14 @@ pub(super) fn load<T>(
         })?
 }
 
+/// Starts a report with the CIB that `--live` has read, unless that is the running cluster. A saved report lacks the note on stderr.
+pub(super) fn write_other_cib(is_live: bool, prefix: &str, out: &mut dyn Write) -> io::Result<()> {
+    match LiveCib::from_environment().note().filter(|_| is_live) {
+        Some(note) => writeln!(out, "{prefix}Note: {note}.\n"),
+        None => Ok(()),
+    }
+}
+
 /// Prints what was assumed about the input, for a report that has no place for it.
 pub(super) fn print_assumptions(of_input: &[NotChecked]) {
     for entry in of_input

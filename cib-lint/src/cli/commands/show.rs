@@ -22,7 +22,10 @@ pub(in crate::cli) fn run(mut args: ShowArgs, color: Color) -> CommandResult {
             Access::LikeInputs,
             color,
             |format, look, out| match format {
-                ShowFormat::Text => show::text(&overview, look.color, look.width, out),
+                ShowFormat::Text => {
+                    report::write_other_cib(args.cluster.live, "", out)?;
+                    show::text(&overview, look.color, look.width, out)
+                }
                 ShowFormat::Svg => out.write_all(show::svg(&overview).as_bytes()),
                 ShowFormat::Dot => out.write_all(show::dot(&overview).as_bytes()),
                 ShowFormat::Mermaid => out.write_all(show::mermaid(&overview).as_bytes()),

@@ -306,7 +306,12 @@ fn write(
         (&inputs, &args.cluster.settings),
         access,
         color,
-        |format, look, out| render(format, report, look, out),
+        |format, look, out| {
+            if format == StatusFormat::Prometheus {
+                report::write_other_cib(args.cluster.live, "# ", out)?;
+            }
+            render(format, report, look, out)
+        },
     )
 }
 

@@ -1,6 +1,6 @@
 //! With `--live`, every command says which CIB it has read, and takes quorum from corosync until there is a status.
 
-use super::running_votes::{PAIR, TWO_NODE, node, run_live, votes};
+use super::running_votes::{PAIR, TWO_NODE, node, run_live, run_with_tools, votes};
 use crate::support::sandbox::Sandbox;
 
 const QUORATE: &str = "2Node Quorate WaitForAll";
@@ -29,6 +29,9 @@ fn results_name_a_shadow_or_file() {
         &["drill"],
         &["status"],
         &["status", "--format=nagios"],
+        &["status", "--format=prometheus"],
+        &["show"],
+        &["needs"],
     ] {
         for (variable, value, name) in [
             ("CIB_shadow", "t1", "the shadow CIB "),
@@ -48,6 +51,19 @@ fn results_name_a_shadow_or_file() {
             );
             assert_eq!(result.code, 0, "{result:?}");
         }
+    }
+}
+
+#[test]
+fn diff_names_a_shadow() {
+    let sandbox = node(TWO_NODE, &votes(2, QUORATE, PAIR));
+    for (variables, is_named) in [(&SHADOW[..], true), (&[], false)] {
+        let result = run_with_tools(&sandbox, &["diff", "--live", "live.txt"], variables);
+        assert_eq!(
+            result.stdout.contains("the shadow CIB `t1`"),
+            is_named,
+            "{result:?}"
+        );
     }
 }
 

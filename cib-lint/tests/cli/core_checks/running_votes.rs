@@ -57,7 +57,11 @@ pub(super) fn run_live(sandbox: &Sandbox, args: &[&str], variables: &[(&str, &st
     run_with_tools(sandbox, &[args, &["--live"], files].concat(), variables)
 }
 
-fn run_with_tools(sandbox: &Sandbox, args: &[&str], variables: &[(&str, &str)]) -> RunResult {
+pub(super) fn run_with_tools(
+    sandbox: &Sandbox,
+    args: &[&str],
+    variables: &[(&str, &str)],
+) -> RunResult {
     let mut command = sandbox.command(args);
     let path = format!("{}:/bin:/usr/bin", sandbox.0.path().display());
     command.env("PATH", path).envs(variables.iter().copied());
