@@ -2,7 +2,7 @@
 
 pub use crate::analysis::dependencies::disks::{
     DataDisk, DiskPath, UnguardedDisk, data_disks, disks_of, sbd_disks, unguarded_disks,
-    unguarded_exports, uses_reservations,
+    unguarded_exports, uses_reservations, world_wide_mounts,
 };
 pub use crate::analysis::dependencies::infrastructure::{
     Consumer, InfrastructureNeed, Provided, infrastructure_needs,

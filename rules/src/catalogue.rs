@@ -476,6 +476,7 @@ mod primitives {
     pub(super) mod agent_requirement_unmet;
     pub(super) mod controld_parameter_renamed;
     pub(super) mod default_value_deprecated;
+    pub(super) mod disk_of_another_cluster;
     pub(super) mod dropped_with_resource;
     pub(super) mod failure_stickiness_removed;
     pub(super) mod failure_timeout_too_short;
@@ -687,6 +688,9 @@ pub static ALLOW_WITHOUT_EFFECT: &Rule = &schema::allow_without_effect::RULE;
 
 /// The rule for an outage that a comparison with a baseline predicts.
 pub static CHANGE_CAUSES_OUTAGE: &Rule = &location::change_causes_outage::RULE;
+
+/// The rule for a disk that two clusters of one run mount.
+pub static DISK_OF_ANOTHER_CLUSTER: &Rule = &primitives::disk_of_another_cluster::RULE;
 
 /// The rule for a machine that two clusters of one run fence.
 pub static MACHINE_OF_ANOTHER_CLUSTER: &Rule = &fencing::targets::machine_of_another_cluster::RULE;

@@ -6,8 +6,8 @@ pub use classify::{classify, may_concern_core_check};
 
 pub use crate::assumptions::{lower_if_filtered, lower_in_guide};
 pub use crate::catalogue::{
-    CHANGE_CAUSES_OUTAGE, CONSTRAINT_INSIDE_CLONE, MACHINE_OF_ANOTHER_CLUSTER,
-    MACHINE_OF_ANOTHER_NODE, declared_traits, ids,
+    CHANGE_CAUSES_OUTAGE, CONSTRAINT_INSIDE_CLONE, DISK_OF_ANOTHER_CLUSTER,
+    MACHINE_OF_ANOTHER_CLUSTER, MACHINE_OF_ANOTHER_NODE, declared_traits, ids,
 };
 pub use crate::context::Skip;
 pub use crate::finding::activation::activation_steps;

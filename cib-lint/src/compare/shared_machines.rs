@@ -1,7 +1,6 @@
-//! Finds the nodes that a change lets share their machine with a node of another cluster.
+//! Finds the machines and disks that a change lets a cluster share with another.
 
 use cib_model::SourceFile;
-use cib_rules::internal::MACHINE_OF_ANOTHER_CLUSTER;
 
 use super::Consequence;
 use super::consequences::findings::{Unmatched, only_in};
@@ -33,7 +32,7 @@ pub(crate) fn new_findings(clusters: &[Versions<'_>]) -> Vec<Vec<Consequence>> {
         let is_wanted = cluster.config.is_some();
         config
             .rules
-            .retain(|rule| is_wanted && *rule == MACHINE_OF_ANOTHER_CLUSTER);
+            .retain(|rule| is_wanted && shared_machines::compares_clusters(rule));
         linters.push(Linter::new(config));
     }
 

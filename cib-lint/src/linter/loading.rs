@@ -148,9 +148,7 @@ impl Linter {
     ) -> Diagnostics {
         let is_written = |span| original_span(span).is_some();
         let found = self.lint_cib(derived, options, info, &is_written);
-        for fenced in &mut info.machines.fenced {
-            fenced.span = original_span(fenced.span).unwrap_or(Span::new(0, 0));
-        }
+        info.machines.map_spans(&original_span);
 
         let mut findings = Vec::new();
         for found in found.into_iter() {

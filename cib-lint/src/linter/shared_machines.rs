@@ -1,4 +1,6 @@
-//! Reports the machines that several clusters of one run fence, as after copying a cluster.
+//! Reports the machines that several clusters of one run fence, as after copying a cluster. `disks` does the same for mounts.
+
+mod disks;
 
 use std::net::IpAddr;
 use std::slice;
@@ -7,9 +9,9 @@ use cib_model::SourceFile;
 use cib_model::cluster::host_name;
 use cib_model::internal::Machine;
 use cib_model::text::quote_value;
-use cib_rules::Subject;
 use cib_rules::finding::Finding;
-use cib_rules::internal::MACHINE_OF_ANOTHER_CLUSTER;
+use cib_rules::internal::{DISK_OF_ANOTHER_CLUSTER, MACHINE_OF_ANOTHER_CLUSTER};
+use cib_rules::{Rule, Subject};
 use foldhash::{HashMap, HashSet};
 
 use super::Linter;
@@ -25,6 +27,8 @@ pub(crate) struct Linted<'l> {
     pub(crate) linter: &'l Linter,
 }
 
+type Findings = Vec<(&'static Rule, Finding)>;
+
 /// A cluster of the run.
 struct Member<'l> {
     /// The index of its review.
@@ -34,7 +38,12 @@ struct Member<'l> {
     result: &'l ClusterResult,
 }
 
-/// Adds a finding to both clusters for each machine that they share, and applies the settings of each.
+/// Returns whether a rule needs several clusters in one run.
+pub(crate) fn compares_clusters(rule: &Rule) -> bool {
+    rule == MACHINE_OF_ANOTHER_CLUSTER || rule == DISK_OF_ANOTHER_CLUSTER
+}
+
+/// Adds a finding to both clusters for each machine or disk that they share, and applies the settings of each.
 pub(crate) fn report<'l>(jobs: impl IntoIterator<Item = Linted<'l>>) {
     let mut jobs = Vec::from_iter(jobs);
     for (job, file, findings) in find(&jobs) {
@@ -43,10 +52,7 @@ pub(crate) fn report<'l>(jobs: impl IntoIterator<Item = Linted<'l>>) {
             sources,
             linter,
         } = &mut jobs[job];
-        let findings = findings
-            .into_iter()
-            .map(|finding| (MACHINE_OF_ANOTHER_CLUSTER, finding));
-        let judged = linter.review_of(findings.collect(), slice::from_ref(&sources[file]));
+        let judged = linter.review_of(findings, slice::from_ref(&sources[file]));
 
         let own = &mut review.report.files[file];
         for file in judged.report.files {
@@ -57,7 +63,7 @@ pub(crate) fn report<'l>(jobs: impl IntoIterator<Item = Linted<'l>>) {
 }
 
 /// Returns the findings of each cluster that has any, with the indexes of its job and its main file.
-fn find(jobs: &[Linted<'_>]) -> Vec<(usize, usize, Vec<Finding>)> {
+fn find(jobs: &[Linted<'_>]) -> Vec<(usize, usize, Findings)> {
     let mut members = Vec::new();
     for (job, Linted { review, .. }) in jobs.iter().enumerate() {
         for (id, result) in review.clusters_with_ids() {
@@ -83,6 +89,7 @@ fn find(jobs: &[Linted<'_>]) -> Vec<(usize, usize, Vec<Finding>)> {
         }
     }
 
+    let mounts = disks::Mounts::new(&members);
     let mut all = Vec::new();
     for (own, member) in members.iter().enumerate() {
         // Two clusters often share many machines, so each pair is compared once.
@@ -102,9 +109,16 @@ fn find(jobs: &[Linted<'_>]) -> Vec<(usize, usize, Vec<Finding>)> {
             if let Some(&(index, theirs)) = other
                 && reported_nodes.insert(&fenced.node)
             {
-                findings.push(finding((member, fenced), (&members[index], theirs)));
+                let finding = finding((member, fenced), (&members[index], theirs));
+                findings.push((MACHINE_OF_ANOTHER_CLUSTER, finding));
             }
         }
+        let disks = mounts.findings(member, &mut is_other_cluster);
+        findings.extend(
+            disks
+                .into_iter()
+                .map(|finding| (DISK_OF_ANOTHER_CLUSTER, finding)),
+        );
         if !findings.is_empty() {
             all.push((member.job, member.result.main_file, findings));
         }
@@ -128,13 +142,16 @@ impl Member<'_> {
         !own.identity.has_other_name(&theirs.identity)
             && own.machines.has_common_node(&theirs.machines)
     }
+
+    /// Returns a phrase such as "`web1` of `fleet/web/cib.xml`".
+    fn describe(&self, name: &str) -> String {
+        let title = self.review.cluster_title(self.id);
+        format!("{} of `{}`", quote_value(name), plain(&title))
+    }
 }
 
 fn finding(own: (&Member<'_>, &FencedMachine), other: (&Member<'_>, &FencedMachine)) -> Finding {
-    let [node, other_node] = [own, other].map(|(member, fenced)| {
-        let title = member.review.cluster_title(member.id);
-        format!("{} of `{}`", quote_value(&fenced.node), plain(&title))
-    });
+    let [node, other_node] = [own, other].map(|(member, fenced)| member.describe(&fenced.node));
     let (_, fenced) = own;
     let machine = fenced.machine.to_string();
     let message = format!(

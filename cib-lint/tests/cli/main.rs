@@ -24,6 +24,7 @@ mod not_checked;
 mod output;
 mod probe;
 mod settings;
+mod shared_disks;
 mod shared_machines;
 mod show;
 mod status;

@@ -59,6 +59,11 @@ impl DiskName {
         self.naming == Naming::Kernel
     }
 
+    /// Returns the world-wide id of the disk, in lower case. No other name identifies a disk outside its cluster.
+    pub fn world_wide_id(&self) -> Option<&str> {
+        (self.naming == Naming::WorldWideId).then_some(&self.disk)
+    }
+
     /// Returns whether both names certainly share blocks: they are equal, or one is a partition of the other.
     pub fn overlaps(&self, other: &Self) -> bool {
         let are_apart = self.partition.is_some()

@@ -5,7 +5,8 @@ use std::fs;
 use std::path::Path;
 
 use cib_rules::internal::{
-    CHANGE_CAUSES_OUTAGE, MACHINE_OF_ANOTHER_CLUSTER, MACHINE_OF_ANOTHER_NODE,
+    CHANGE_CAUSES_OUTAGE, DISK_OF_ANOTHER_CLUSTER, MACHINE_OF_ANOTHER_CLUSTER,
+    MACHINE_OF_ANOTHER_NODE,
 };
 use cib_rules::{ALL, Example, Rule, find};
 use cib_tests::cases;
@@ -60,6 +61,7 @@ fn rule_has_few_bad_examples_and_one_good() {
         // An example is one configuration, and these rules need two.
         let needs_two = [
             CHANGE_CAUSES_OUTAGE,
+            DISK_OF_ANOTHER_CLUSTER,
             MACHINE_OF_ANOTHER_CLUSTER,
             MACHINE_OF_ANOTHER_NODE,
         ]

@@ -1,18 +1,31 @@
-//! The machines that one cluster fences, in a form that outlives its files.
+//! The machines that one cluster fences and the disks that it mounts, in a form that outlives its files.
 
 use std::net::IpAddr;
 
 use cib_model::corosync::Member;
 use cib_model::input::Companions;
-use cib_model::internal::{Machine, is_same_host, is_unknown, node_machines};
+use cib_model::internal::{
+    DiskName, Machine, is_same_host, is_unknown, node_machines, world_wide_mounts,
+};
 use cib_model::secrets::Secrets;
 use cib_model::{Cluster, Span};
 
-/// The machines of a cluster, and the nodes by which another export of it is recognized.
+/// The machines and disks of a cluster, and the nodes by which another export of it is recognized.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct ClusterMachines {
     pub(crate) fenced: Vec<FencedMachine>,
+    pub(crate) mounts: Vec<Mount>,
     nodes: Vec<Node>,
+}
+
+/// A disk that a resource mounts by its world-wide id.
+#[derive(Debug, Clone)]
+pub(crate) struct Mount {
+    pub(crate) resource: String,
+    pub(crate) path: String,
+    pub(crate) disk: DiskName,
+    /// The location of the path.
+    pub(crate) span: Span,
 }
 
 /// A machine that fencing switches for a node.
@@ -45,7 +58,14 @@ impl ClusterMachines {
                 });
             }
         }
-        if fenced.is_empty() {
+        let mounts = world_wide_mounts(cluster).into_iter().map(|disk| Mount {
+            resource: disk.resource.id().to_owned(),
+            path: disk.path,
+            disk: disk.name,
+            span: disk.span,
+        });
+        let mounts: Vec<_> = mounts.collect();
+        if fenced.is_empty() && mounts.is_empty() {
             return Self::default();
         }
 
@@ -72,15 +92,36 @@ impl ClusterMachines {
                     .collect(),
             });
         }
-        Self { fenced, nodes }
+        Self {
+            fenced,
+            mounts,
+            nodes,
+        }
     }
 
-    /// Masks secrets that were entered as the name of a node. Another cluster's report can show it.
+    /// Masks secrets that were entered as the name of a node or resource. Another cluster's report can show it.
     pub(crate) fn redacted(mut self, secrets: &Secrets<'_>) -> Self {
         for entry in &mut self.fenced {
             secrets.hide_in_value(&mut entry.node);
         }
+        for mount in &mut self.mounts {
+            secrets.hide_in_value(&mut mount.resource);
+            secrets.hide_in_value(&mut mount.path);
+        }
         self
+    }
+
+    /// Replaces each span with the one in the text from which the CIB was derived.
+    pub(crate) fn map_spans(&mut self, original_span: impl Fn(Span) -> Option<Span>) {
+        let fenced = self.fenced.iter_mut().map(|entry| &mut entry.span);
+        for span in fenced.chain(self.mounts.iter_mut().map(|mount| &mut mount.span)) {
+            *span = original_span(*span).unwrap_or(Span::new(0, 0));
+        }
+    }
+
+    /// Returns whether the input names any node of the cluster.
+    pub(crate) fn has_nodes(&self) -> bool {
+        !self.nodes.is_empty()
     }
 
     /// Returns whether both have a node of the same name, and `corosync.conf` does not show that these are two nodes.

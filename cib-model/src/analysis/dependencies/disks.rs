@@ -1,8 +1,11 @@
 //! Compares the disks that fencing uses with those that have the data of resources.
 
+use super::ordered::OrderGraph;
 use super::providers::{SupplyIndex, requirements, supplies};
 use crate::cib::Setting;
-use crate::cluster::{Cluster, ClusterResource, FenceDevice, ResolvedPrimitive};
+use crate::cluster::{
+    Cluster, ClusterResource, FenceDevice, OrderAction, ResolvedPrimitive, is_filesystem,
+};
 use crate::facts::{self, Through};
 use crate::host::disk_name::DiskName;
 use crate::input::{FileId, HostFiles};
@@ -138,6 +141,46 @@ pub fn data_disks<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<DataDisk<'v, 'c>> {
     disks
 }
 
+/// Returns the disks that the cluster mounts for writing by their world-wide id, whatever other clusters do.
+///
+/// This leaves out a mount that is stopped or needs a ticket, or that has to start after such a resource.
+pub fn world_wide_mounts<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<DataDisk<'v, 'c>> {
+    let mut disks = Vec::new();
+    for primitive in cluster.primitives() {
+        if is_filesystem(primitive)
+            && !is_read_only(cluster, primitive)
+            && let Some(device) = cluster.parameter(primitive, "device")
+            && !device.conditional
+            && let Some(name) = DiskName::parse(device.value.as_str())
+            && name.world_wide_id().is_some()
+            && let Some(resource) = cluster.resource(primitive.id())
+        {
+            disks.push(DataDisk {
+                resource,
+                path: device.value.as_str().to_owned(),
+                name,
+                span: device.value.span(),
+            });
+        }
+    }
+    if disks.is_empty() || cluster.switched_on("stop-all-resources").is_some() {
+        return Vec::new();
+    }
+
+    let orders = OrderGraph::new(cluster);
+    for primitive in cluster.primitives() {
+        if (cluster.is_stopped(primitive).is_some() || cluster.needs_ticket(primitive))
+            && let Some(held) = cluster.resource(primitive.id())
+        {
+            disks.retain(|disk| {
+                let [first, then] = [held, disk.resource].map(|it| (it.at, OrderAction::Start));
+                first != then && orders.is_before(first, then, true) != Some(true)
+            });
+        }
+    }
+    disks
+}
+
 /// Returns the shared data disks that a level, or a device without levels, leaves writable for a fenced node.
 pub fn unguarded_disks<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<UnguardedDisk<'v, 'c>> {
     let groups = reservation_groups(cluster);
@@ -195,11 +238,15 @@ fn is_written_by_several_nodes<'c>(cluster: &Cluster<'c>, resource: &ClusterReso
     let Some(primitive) = cluster.resolved(resource) else {
         return false;
     };
-    let options = cluster.parameter(primitive, "options");
-    let options = options.map_or("", |setting| setting.value.as_str());
     let is_local =
         cluster.outermost(resource).is_clone() && cluster.local_filesystem(primitive).is_some();
-    !is_local && !options.split(',').any(|option| option == "ro")
+    !is_local && !is_read_only(cluster, primitive)
+}
+
+fn is_read_only<'c>(cluster: &Cluster<'c>, primitive: &ResolvedPrimitive<'c>) -> bool {
+    let options = cluster.parameter(primitive, "options");
+    let options = options.map_or("", |setting| setting.value.as_str());
+    options.split(',').any(|option| option == "ro")
 }
 
 /// Devices that together complete a fencing with reservations alone.

@@ -126,6 +126,11 @@ impl<'c> Cluster<'c> {
         self.sum_location_scores(&on.locations, &on, node)
     }
 
+    /// Returns whether a ticket constraint refers to a primitive, or to its group or clone.
+    pub(crate) fn needs_ticket(&self, primitive: &ResolvedPrimitive<'c>) -> bool {
+        !self.locations.is_empty() && self.locations.needs_ticket(&self.referring_ids(primitive))
+    }
+
     /// Collects the location constraints that apply to a resource.
     pub(in crate::cluster) fn constraints_on(
         &self,
