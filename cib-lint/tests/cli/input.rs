@@ -8,6 +8,7 @@ mod corosync_release;
 mod crm;
 mod documents;
 pub(crate) mod encodings;
+mod extra_words;
 mod files;
 mod folder_notes;
 mod folders;

@@ -314,6 +314,7 @@ impl Reader<'_> {
         let keyword = first.text().to_ascii_lowercase();
         let context = Context {
             syntax: self.syntax,
+            store: &self.builder.store,
             nodes: match &*keyword {
                 "fencing_topology" | "fencing-topology" => {
                     let nodes = self.builder.store.node_names(first);

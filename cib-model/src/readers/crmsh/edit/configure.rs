@@ -81,6 +81,7 @@ fn parse(store: &Store, words: &[SpannedText]) -> Outcome<Definition> {
     let mut cursor = Cursor::new(rest);
     let context = Context {
         syntax: AclSyntax::New,
+        store,
         nodes: store
             .node_names(keyword)
             .iter()

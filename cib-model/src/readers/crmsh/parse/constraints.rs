@@ -1,5 +1,6 @@
 //! Parses the commands that define constraints.
 
+mod extra_words;
 pub(super) mod locations;
 pub(super) mod relations;
 mod resource_sets;

@@ -7,6 +7,7 @@ use super::{alerts, nodes, options, topology};
 use crate::readers::crmsh::lex::cursor::Cursor;
 use crate::readers::crmsh::section::Section;
 use crate::readers::draft::{Element, SpannedText};
+use crate::readers::store::Store;
 use crate::text::{Span, SyntaxError};
 
 /// A parsed element and the section that it belongs to.
@@ -21,11 +22,12 @@ pub(in crate::readers) struct Definition {
 }
 
 /// Information from the other commands that the parser needs.
-#[derive(Debug)]
-pub(in crate::readers) struct Context {
+pub(in crate::readers) struct Context<'s> {
     pub(in crate::readers) syntax: AclSyntax,
     /// The names of the nodes defined so far.
     pub(in crate::readers) nodes: Vec<String>,
+    /// The objects defined so far.
+    pub(in crate::readers) store: &'s Store,
 }
 
 /// Parses the words after `keyword`, which is at `span`. Returns `None` if the keyword does not define an object.
@@ -33,7 +35,7 @@ pub(in crate::readers) fn parse(
     keyword: &str,
     cursor: &mut Cursor<'_>,
     span: Span,
-    context: &Context,
+    context: &Context<'_>,
 ) -> Option<Result<Definition, SyntaxError>> {
     let container =
         |tag, cursor: &mut Cursor<'_>| containers::parse(cursor, tag, span).map(with_members);
@@ -57,12 +59,15 @@ pub(in crate::readers) fn parse(
         "clone" => container("clone", cursor),
         "ms" | "master" => container("master", cursor),
         "bundle" => bundles::parse(cursor, span).map(with_members),
-        "location" => locations::parse(cursor, span).map(in_section(Section::Constraints)),
-        "colocation" | "collocation" => {
-            relations::parse_colocation(cursor, span).map(in_section(Section::Constraints))
+        "location" => {
+            locations::parse(cursor, span, context.store).map(in_section(Section::Constraints))
         }
-        "order" => relations::parse_order(cursor, span).map(in_section(Section::Constraints)),
-        "rsc_ticket" => relations::parse_ticket(cursor, span).map(in_section(Section::Constraints)),
+        "colocation" | "collocation" => relations::parse_colocation(cursor, span, context.store)
+            .map(in_section(Section::Constraints)),
+        "order" => relations::parse_order(cursor, span, context.store)
+            .map(in_section(Section::Constraints)),
+        "rsc_ticket" => relations::parse_ticket(cursor, span, context.store)
+            .map(in_section(Section::Constraints)),
         "fencing_topology" | "fencing-topology" => {
             let topology = topology::parse(cursor, span, &context.nodes);
             Ok(in_section(Section::Topology)(topology))

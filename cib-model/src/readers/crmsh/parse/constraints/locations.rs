@@ -1,14 +1,17 @@
 //! Parses location constraints, such as `location l vip 100: node1`, including those with rules.
 
+use super::extra_words;
 use super::resource_sets::{self, SuffixKind};
 use crate::readers::crmsh::lex::cursor::Cursor;
 use crate::readers::crmsh::parse::common::{rules, scores};
 use crate::readers::draft::{Element, values};
+use crate::readers::store::Store;
 use crate::text::{Span, SyntaxError};
 
 pub(in crate::readers) fn parse(
     cursor: &mut Cursor<'_>,
     span: Span,
+    store: &Store,
 ) -> Result<Element, SyntaxError> {
     let id = cursor.expect("a name")?;
     let mut element = Element::new("rsc_location", span).with("id", id.clone());
@@ -29,6 +32,11 @@ pub(in crate::readers) fn parse(
         return Ok(element);
     }
     if !cursor.is_keyword(&["rule"]) {
+        if let Some(resource) = element.value("rsc")
+            && let Some(error) = extra_words::in_location(resource, cursor, store)
+        {
+            return Err(error);
+        }
         return Err(scores::missing_score_error(
             cursor,
             "a score, such as `inf:`, or a rule",
