@@ -119,6 +119,9 @@ pub struct DiffReport {
     /// The programs of those commands.
     #[serde(skip)]
     unfollowed: Vec<script::Program>,
+    /// The steps of a script, if they differ from applying it at once.
+    #[serde(skip)]
+    steps: Vec<script::ScriptStep>,
     /// Whether a script may do more than the changes and actions show.
     #[serde(skip)]
     has_assumptions: bool,

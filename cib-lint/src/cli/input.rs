@@ -26,7 +26,9 @@ use std::path::{Path, PathBuf};
 use archive::Archive;
 use cib_model::SourceFile;
 use cib_model::internal::Play;
-pub(super) use clusters::{Extent, Inputs, read, read_all, read_bytes, read_paths};
+pub(super) use clusters::{
+    Extent, Inputs, read, read_all, read_bytes, read_paths, read_piped_change,
+};
 pub(super) use copies::SkippedCopy;
 use found::FoundFile;
 pub(super) use node_folders::identity;
@@ -93,6 +95,11 @@ pub(super) fn bytes(path: &Path) -> io::Result<Vec<u8>> {
     }
 }
 
+/// Returns whether a path is `-`, or a pipe such as that of `<(command)`. Both can be read only once.
+pub(super) fn is_pipe(path: &Path) -> bool {
+    Input::from_path(path) == Input::Stdin || (path.exists() && !path.is_file() && !path.is_dir())
+}
+
 pub(super) fn is_folder_or_archive(path: &Path) -> bool {
     path.is_dir() || Archive::from_file(path).is_some()
 }
@@ -142,12 +149,16 @@ impl Input {
 
     fn decode_named(self, bytes: Vec<u8>) -> Result<InputFile, InputError> {
         let source = input::decode(&self.name(), bytes).and_then(input::validate)?;
-        Ok(InputFile {
+        Ok(self.with_source(source))
+    }
+
+    fn with_source(self, source: SourceFile) -> InputFile {
+        InputFile {
             // Standard input and the running cluster belong to the current folder.
             origin: self.path().unwrap_or(Path::new(".")).to_owned(),
             input: self,
             source,
-        })
+        }
     }
 
     fn bytes(&self) -> Result<Vec<u8>, InputError> {

@@ -18,6 +18,7 @@ use super::consequences::{Evidence, regressions, unstarted};
 use super::files::changed_files;
 use super::notes::Notes;
 use super::obstacle::Obstacle;
+use super::script::ScriptStep;
 use super::services::Services;
 use super::side::{NewSide, Side};
 use super::{
@@ -165,6 +166,7 @@ impl DiffReport {
                 .map(|it| builder.action(it))
                 .collect(),
             fencing: effects.map_or_default(|it| builder.node_actions(it)),
+            steps: effects.map_or_default(|it| builder.steps(it)),
             after_maintenance: builder.deferred_actions(diff),
             traps: builder.traps(diff),
             unknown_fencing: regressions.unknown_nodes.clone(),
@@ -337,22 +339,55 @@ impl Builder<'_, '_, '_> {
         })
     }
 
+    fn steps(&self, effects: &diff::Effects) -> Vec<ScriptStep> {
+        let mut steps: Vec<ScriptStep> = Vec::new();
+        for step in &effects.steps {
+            let mut stopped = step.stopped.clone();
+            stopped.retain(|node| effects.stopped.contains(node));
+            let step = ScriptStep {
+                line: self.script_line(step.span),
+                command: self.redact(&step.command),
+                actions: step.actions.clone(),
+                node_actions: self.actions_on_nodes(&step.fenced, &stopped, &step.unfenced),
+            };
+            match steps.last_mut() {
+                // A restart is one command with two steps.
+                Some(last) if (last.line, &last.command) == (step.line, &step.command) => {
+                    last.actions.end = step.actions.end;
+                    last.node_actions.extend(step.node_actions);
+                }
+                _ => steps.push(step),
+            }
+        }
+        steps
+    }
+
+    fn script_line(&self, span: Span) -> Option<u32> {
+        (!span.is_none()).then(|| self.new.source.position(span.start()).line)
+    }
+
     fn node_actions(&self, effects: &diff::Effects) -> Vec<NodeAction> {
+        self.actions_on_nodes(&effects.fenced, &effects.stopped, &effects.unfenced)
+    }
+
+    fn actions_on_nodes(
+        &self,
+        fenced: &[String],
+        stopped: &[String],
+        unfenced: &[diff::Unfencing],
+    ) -> Vec<NodeAction> {
         let new = |node: &str, action, device: &str| NodeAction {
             node: self.redact(node),
             action,
             device: self.redact(device),
         };
-        let fenced = effects
-            .fenced
+        let fenced = fenced
             .iter()
             .map(|node| new(node, NodeActionKind::Fence, ""));
-        let stopped = effects
-            .stopped
+        let stopped = stopped
             .iter()
             .map(|node| new(node, NodeActionKind::Stop, ""));
-        let unfenced = effects
-            .unfenced
+        let unfenced = unfenced
             .iter()
             .map(|it| new(&it.node, NodeActionKind::Unfence, &it.device));
         fenced.chain(stopped).chain(unfenced).collect()
@@ -410,10 +445,7 @@ impl Builder<'_, '_, '_> {
             chain: action.chain.iter().map(|it| self.redact(it)).collect(),
             causes: causes.collect(),
             sequence: action.sequence,
-            step: action
-                .step
-                .filter(|it| !it.is_none())
-                .map(|it| self.new.source.position(it.start()).line),
+            step: action.step.and_then(|span| self.script_line(span)),
         }
     }
 }

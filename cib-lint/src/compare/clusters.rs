@@ -215,6 +215,7 @@ impl DiffReport {
             notes: Vec::new(),
             not_checked: Vec::new(),
             unfollowed: Vec::new(),
+            steps: Vec::new(),
             unknown_fencing: Vec::new(),
             remarks: Vec::new(),
             retargets: Vec::new(),

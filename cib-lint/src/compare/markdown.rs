@@ -96,7 +96,10 @@ fn actions(section: &rows::ActionSection, out: &mut dyn Write) -> io::Result<()>
     writeln!(out, "\n#### {}\n", inline(&section.heading))?;
     let mut lines = Vec::new();
     for group in &section.groups {
-        let step = group.step.map_or_default(|line| format!("(line {line}) "));
+        let step = group
+            .step
+            .as_ref()
+            .map_or_default(|step| format!("(line {}) ", inline(step)));
 
         for row in &group.rows {
             let kind = if step.is_empty() && row.is_side_effect {

@@ -151,10 +151,9 @@ fn describe_effect(actions: &[&Action]) -> String {
 }
 
 /// The actions of one step, or of the whole change.
-#[derive(Default)]
 pub(super) struct ActionGroup {
-    /// The line of the command, if the steps are shown.
-    pub(super) step: Option<u32>,
+    /// The line and the command, such as `2: pcs node standby web1`, if the steps are shown.
+    pub(super) step: Option<String>,
     pub(super) rows: Vec<ActionRow>,
 }
 
@@ -170,7 +169,11 @@ pub(super) struct ActionSection {
 pub(super) fn action_sections(report: &DiffReport) -> impl Iterator<Item = ActionSection> {
     let now = ActionSection {
         heading: actions_heading(report),
-        groups: action_groups(report, &report.actions, &report.fencing),
+        groups: if report.steps.is_empty() {
+            Vec::from_iter(action_group(report, &report.actions, &report.fencing))
+        } else {
+            step_groups(report)
+        },
         if_empty: no_actions(report),
     };
     // A cluster that is added or deleted as a whole has no state to start from.
@@ -185,7 +188,7 @@ pub(super) fn deferred_section(report: &DiffReport) -> Option<ActionSection> {
     let later = report.after_maintenance.as_ref()?;
     Some(ActionSection {
         heading: "When the maintenance ends".to_owned(),
-        groups: action_groups(report, &later.actions, &later.fencing),
+        groups: Vec::from_iter(action_group(report, &later.actions, &later.fencing)),
         if_empty: match &later.reason {
             Some(reason) => format!("not known, because {}", line(reason)),
             None if report.actions.is_empty() && report.worse().next().is_none() => {
@@ -196,22 +199,32 @@ pub(super) fn deferred_section(report: &DiffReport) -> Option<ActionSection> {
     })
 }
 
-/// Returns one group for each step that has actions. Fencing and unfencing are in the first.
-fn action_groups(
+/// Returns one group for each step of a script that has actions.
+fn step_groups(report: &DiffReport) -> Vec<ActionGroup> {
+    let mut groups = Vec::new();
+    for step in &report.steps {
+        // The actions are in the order of their steps.
+        let [start, end] = [step.actions.start, step.actions.end]
+            .map(|number| report.actions.partition_point(|it| it.sequence < number));
+        let Some(mut group) = action_group(report, &report.actions[start..end], &step.node_actions)
+        else {
+            continue;
+        };
+        group.step = step.line.map(|number| match step.command.as_str() {
+            "" => number.to_string(),
+            command => format!("{number}: {}", line(command)),
+        });
+        groups.push(group);
+    }
+    groups
+}
+
+/// Returns the rows of some actions, if there are any. Fencing and unfencing come first, and stopped nodes last.
+fn action_group(
     report: &DiffReport,
     actions: &[Action],
     fencing: &[NodeAction],
-) -> Vec<ActionGroup> {
-    let steps = actions.chunk_by(|one, other| one.step == other.step);
-    let mut groups: Vec<_> = steps
-        .map(|actions| ActionGroup {
-            step: actions[0].step,
-            rows: action_rows(report, actions),
-        })
-        .collect();
-    if groups.is_empty() && !fencing.is_empty() {
-        groups.push(ActionGroup::default());
-    }
+) -> Option<ActionGroup> {
     let rows = |kind: NodeActionKind| {
         let actions = fencing.iter().filter(move |it| it.action == kind);
         actions.map(move |action| ActionRow {
@@ -232,16 +245,12 @@ fn action_groups(
             },
         })
     };
-    if let Some(first) = groups.first_mut() {
-        first.rows.splice(
-            ..0,
-            rows(NodeActionKind::Fence).chain(rows(NodeActionKind::Unfence)),
-        );
-    }
-    if let Some(last) = groups.last_mut() {
-        last.rows.extend(rows(NodeActionKind::Stop));
-    }
-    groups
+    let rows: Vec<_> = rows(NodeActionKind::Fence)
+        .chain(rows(NodeActionKind::Unfence))
+        .chain(action_rows(report, actions))
+        .chain(rows(NodeActionKind::Stop))
+        .collect();
+    (!rows.is_empty()).then_some(ActionGroup { step: None, rows })
 }
 
 /// Returns the rows for the actions of one step, in the order in which they complete.

@@ -1,6 +1,7 @@
 //! Applies a script, and reports the commands that the prediction does not include.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 use cib_model::diff::{DiffOptions, apply_script};
 use cib_model::input::Translation;
@@ -8,7 +9,7 @@ use cib_model::internal::{StableSort as _, UnfollowedReason, accept_commands};
 use cib_model::secrets::Secrets;
 use cib_model::{Parsed, SourceFile};
 
-use super::CompareError;
+use super::{CompareError, NodeAction};
 use crate::linter::allow::Directives;
 use crate::linter::project::Project;
 use crate::report::not_checked::{Cause, NotChecked, Topic, lines, syntax};
@@ -23,6 +24,17 @@ pub(super) struct Program {
     pub(super) name: String,
     /// The lines and the reason, such as `(lines 3, 7; accepted)`.
     pub(super) details: String,
+}
+
+/// A command of a script, and what the cluster does after it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) struct ScriptStep {
+    pub(super) line: Option<u32>,
+    /// The command without secrets. It can be empty.
+    pub(super) command: String,
+    /// The sequence numbers of its actions on resources.
+    pub(super) actions: Range<usize>,
+    pub(super) node_actions: Vec<NodeAction>,
 }
 
 /// Applies a script without the commands that its comments accept. Returns `None` if the file is no script.

@@ -103,8 +103,8 @@ fn add_actions(page: &mut Page, section: &ActionSection) {
     }
 
     for group in groups {
-        if let Some(line) = group.step {
-            page.paragraph(&format!("Line {line}:"), Style::Strong);
+        if let Some(step) = &group.step {
+            page.item("", 4, &format!("Line {step}"), Style::Strong);
         }
         for row in &group.rows {
             add_action(page, row, subject_width);

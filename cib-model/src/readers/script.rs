@@ -13,6 +13,7 @@ mod crm;
 mod files;
 mod hazards;
 mod integrity;
+mod labels;
 mod moves;
 mod operations;
 mod pcs;
@@ -127,6 +128,8 @@ pub(super) fn apply(
         unfollowed: Vec::new(),
         committed: Element::new("configuration", Span::NONE),
         program: "crm".to_owned(),
+        command: Vec::new(),
+        remote_host: None,
         copy: None,
         exported_copy: None,
         tests: BTreeMap::new(),
@@ -173,6 +176,11 @@ pub(super) fn is_shell_script(script: &SourceFile) -> bool {
     Script::read(script).is_some_and(|script| script.is_shell)
 }
 
+/// Returns whether a file has shell commands, of which one calls pcs, crm or a tool of Pacemaker.
+pub(super) fn calls_cluster_tool(script: &SourceFile) -> bool {
+    Script::read(script).is_some_and(|script| script.calls_cluster_tool())
+}
+
 /// The state of a script between two commands.
 struct Run<'l> {
     /// The `<cib>` element without its children, if the base has one.
@@ -188,6 +196,10 @@ struct Run<'l> {
     locate: Locate<'l>,
     /// The name of the current program.
     program: String,
+    /// The words of the current command, or of the current line of crm's input.
+    command: Vec<SpannedText>,
+    /// The node after the `ssh` that runs the current command.
+    remote_host: Option<SpannedText>,
     /// The copy of the CIB on which the current command works.
     copy: Option<SpannedText>,
     /// The copy that `export CIB_shadow=NAME` has selected.
@@ -247,6 +259,8 @@ impl Run<'_> {
         let local = self.environment.local_node;
         let local = local.map(|node| SpannedText::replaced(node, span));
         self.host = surroundings.host.clone().or(local);
+        self.command.clone_from(&invocation.written_words);
+        self.remote_host.clone_from(&surroundings.host);
         let outcome = self.invoke(invocation.clone());
         let outcome = self.excuse(invocation, outcome);
         self.report(outcome);

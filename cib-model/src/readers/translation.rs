@@ -198,6 +198,12 @@ impl Translation {
         script::is_shell_script(source)
     }
 
+    /// Returns whether a file is a [shell script](Self::is_shell_script) that calls pcs, crm or a tool of Pacemaker.
+    #[doc(hidden)]
+    pub fn calls_cluster_tool(source: &SourceFile) -> bool {
+        script::calls_cluster_tool(source)
+    }
+
     /// Returns whether a text is in crm or pcs syntax, and so can be translated.
     pub fn reads(source: &SourceFile) -> bool {
         *source.is_translated().get_or_init(|| {

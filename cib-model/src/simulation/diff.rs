@@ -72,6 +72,8 @@ pub(crate) use causes::{is_in_digest, is_placement_setting};
 pub use changes::{Change, ChangeKind, PropertyChange};
 pub use checksum::checksum;
 pub(crate) use checksum::checksum_of_cluster;
+#[doc(hidden)]
+pub use effects::StepEffects;
 pub use effects::{Action, Effects, NotPredicted, Unfencing};
 pub use outages::Outage;
 pub use resilience::{EventChange, Harm, Scenario};

@@ -12,6 +12,7 @@ mod headlines;
 mod known;
 mod mutations;
 mod plans;
+mod quorum;
 
 use std::collections::BTreeMap;
 use std::fs;

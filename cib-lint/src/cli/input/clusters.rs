@@ -6,8 +6,8 @@ use std::path::{Path, PathBuf};
 use cib_model::SourceFile;
 use cib_model::cluster::FencingHistory;
 use cib_model::host::HostFileKind;
-use cib_model::input::FileKind;
-use cib_model::internal::{Play, renamed};
+use cib_model::input::{FileKind, Translation};
+use cib_model::internal::{Play, may_be_playbook, renamed};
 
 use super::archive::Archive;
 use super::copies::SkippedCopy;
@@ -211,6 +211,27 @@ pub(in crate::cli) fn read_bytes(path: &Path, bytes: Vec<u8>, limit_gib: u64) ->
         limit_gib,
         Extent::One,
     )
+}
+
+/// Reads standard input or a pipe that has a configuration, or a runbook.
+///
+/// A pipe can carry the error message of the program that feeds it, so a runbook needs a call of a cluster tool.
+pub(in crate::cli) fn read_piped_change(path: &Path, limit_gib: u64) -> Inputs {
+    record::named_inputs(&[path.to_owned()], false);
+    let input = Input::from_path(path);
+    let mut item = match input.bytes() {
+        Ok(bytes) => match SourceFile::from_bytes(input.name(), bytes.clone()) {
+            Ok(source) if !may_be_playbook(&source) && Translation::calls_cluster_tool(&source) => {
+                InputItem::File(input.with_source(source))
+            }
+            _ => InputItem::from_bytes(input, bytes),
+        },
+        Err(error) => InputItem::from_result(&input.name(), Err(error)),
+    };
+    if let InputItem::File(file) = &mut item {
+        plays::read_alone(file);
+    }
+    group_into_clusters(vec![item], limit_gib, Extent::One)
 }
 
 /// Adds the files in and below a folder. For one cluster, the search ends if the folder itself has a CIB.

@@ -119,7 +119,7 @@ fn fenced_node_comes_first_and_is_a_regression() {
             result.stdout.contains(&format!("):\n  fence    {node}"))
                 || result
                     .stdout
-                    .contains(&format!("Line 1:\n  fence    {node}")),
+                    .contains(&format!("Line 1: {script}\n  fence    {node}")),
             "{}",
             result.stdout
         );

@@ -37,7 +37,7 @@ fn commands_that_cancel_out_still_act() {
     let result = run(OLD, "pcs node standby pg1\npcs node unstandby pg1\n", &[]);
     assert_eq!(result.code, 1);
     for part in [
-        "Line 1:\n",
+        "Line 1: pcs node standby pg1\n",
         "move     fs, postgres from pg1 to pg2",
         "No lasting change to the configuration: ",
     ] {
@@ -208,17 +208,18 @@ fn reason_names_a_resource_that_acts() {
 
 #[test]
 fn stopping_and_starting_nodes_counts_the_votes() {
+    const LOST: &str = "quorum is lost";
     const STOP: &str = "pcs cluster stop pg2\n";
     const HALF: &str = "pcs cluster stop --all\npcs cluster start pg1\n";
     const WHOLE: &str = "pcs cluster stop --all\npcs cluster start --all\n";
     for (quorum, script, problem) in [
         ("two_node: 1", STOP, None),
-        ("", STOP, Some("lose quorum")),
-        ("", "pcs stonith fence pg2\n", Some("lose quorum")),
+        ("", STOP, Some(LOST)),
+        ("", "pcs stonith fence pg2\n", Some(LOST)),
         ("auto_tie_breaker: 1", STOP, None),
         ("two_node: 1", HALF, Some("wait_for_all")),
         ("two_node: 1\n wait_for_all: 0", HALF, None),
-        ("", HALF, Some("lose quorum")),
+        ("", HALF, Some("have no quorum")),
         ("two_node: 1", WHOLE, None),
     ] {
         let corosync = TWO_NODE.replace("two_node: 1", quorum);
@@ -229,7 +230,13 @@ fn stopping_and_starting_nodes_counts_the_votes() {
         ]);
         let result = sandbox.run(&["diff", "--format", "json", "old", "change.sh"]);
         let report: serde_json::Value = serde_json::from_str(&result.stdout).unwrap();
-        assert_eq!(report["known"], problem.is_none(), "{quorum}: {report:#}");
+        let is_known = problem.is_none_or(|problem| problem == LOST);
+        assert_eq!(report["known"], is_known, "{quorum}: {report:#}");
+        assert_eq!(
+            result.stdout.contains(LOST),
+            problem == Some(LOST),
+            "{result:?}"
+        );
         assert!(!result.stdout.contains("alone has quorum"), "{result:?}");
         if let Some(problem) = problem {
             assert!(
@@ -279,4 +286,94 @@ fn misspelled_node_gets_a_suggestion_instead_of_an_allow_comment() {
         "{result:?}"
     );
     assert!(!result.stderr.contains("allow("), "{result:?}");
+}
+
+/// Returns the headings of the steps in the text report.
+fn headings(script: &str) -> Vec<String> {
+    let text = run(OLD, script, &[]).stdout;
+    let lines = text.lines().filter_map(|line| line.strip_prefix("Line "));
+    lines.map(str::to_owned).collect()
+}
+
+#[test]
+fn each_step_has_its_command() {
+    for (script, expected) in [
+        (
+            "for n in pg1 pg2; do\n pcs node standby \"$n\" --wait=300\n pcs node unstandby $n\ndone\n",
+            &[
+                "2: pcs node standby pg1 --wait=300",
+                "3: pcs node unstandby pg1",
+                "2: pcs node standby pg2 --wait=300",
+                "3: pcs node unstandby pg2",
+            ][..],
+        ),
+        (
+            "ssh root@pg1 sudo crm node standby\ncrm_standby -N pg1 -v off\n",
+            &[
+                "1: crm node standby (on pg1)",
+                "2: crm_standby -N pg1 -v off",
+            ],
+        ),
+        (
+            "crm <<E\nresource stop vip\nresource start vip\nE\n",
+            &["2: resource stop vip", "3: resource start vip"],
+        ),
+        (
+            "pcs resource restart vip\n",
+            &["1: pcs resource restart vip"],
+        ),
+        ("pcs resource disable vip\n", &[]),
+    ] {
+        assert_eq!(headings(script), expected, "{script}");
+    }
+    let markdown = run(OLD, "pcs resource restart vip\n", &["--format=markdown"]).stdout;
+    assert!(
+        markdown.contains("(line 1: pcs resource restart vip)"),
+        "{markdown}"
+    );
+}
+
+#[test]
+fn fencing_is_listed_under_its_own_command() {
+    let text = run(
+        OLD,
+        "pcs resource restart vip\npcs stonith fence pg2\n",
+        &[],
+    )
+    .stdout;
+    assert!(
+        text.contains("Line 2: pcs stonith fence pg2\n  fence    pg2"),
+        "{text}"
+    );
+}
+
+#[test]
+fn command_of_a_step_shows_no_secret() {
+    for command in [
+        "pcs stonith update fence1 password=hunter",
+        "pcs stonith update fence1 pasword=hunter password=hunter2 --force",
+        "crm_resource -v hunter=x -r fence1 -p password",
+        "PW=hunter; pcs stonith update fence1 password=$PW",
+        "crm resource param fence1 set password hunter",
+        "crm resource param fence1 set password --hunter",
+        "crm configure set fence1.password hunter",
+        "crm_resource -v hunter -r fence1 -p password",
+        "crm_resource -r fence1 -p password --parameter-value=hunter",
+        "crm <<E\nconfigure\nset fence1.password hunter\ncommit\nE",
+        "cibadmin -M -X '<nvpair id=\"fence1-instance_attributes-password\" name=\"password\" value=\"hunter\"/>'",
+    ] {
+        // The last command leaves no trace of the secret in the configuration.
+        let script = format!("{command}\npcs stonith update fence1 password=first-s3cret\n");
+        for format in ["--format=text", "--format=markdown"] {
+            let text = run(OLD, &script, &[format]).stdout;
+            assert!(
+                text.contains(": pcs stonith update fence1"),
+                "{script}{text}"
+            );
+            assert!(
+                !text.contains("hunter") && !text.contains("s3cret"),
+                "{script}{text}"
+            );
+        }
+    }
 }

@@ -57,6 +57,8 @@ impl Surroundings {
 pub(in crate::readers) struct Invocation {
     /// The program and its arguments, without keywords, wrappers and redirections.
     pub(in crate::readers) words: Vec<SpannedText>,
+    /// The program and its arguments before any rewriting. Only a script that is applied has them.
+    pub(in crate::readers) written_words: Vec<SpannedText>,
     /// The tool that the script calls, such as `crm_resource`, if `words` has the equivalent call of crm or pcs.
     pub(in crate::readers) rewritten_tool: Option<SpannedText>,
     /// Whether a shell runs a script that is not known, as in `sh deploy` or `ssh node1 <deploy`.
@@ -86,6 +88,7 @@ impl Invocation {
         };
         Self {
             words: command.words[start..].to_vec(),
+            written_words: Vec::new(),
             rewritten_tool: None,
             is_script_file: wrappers.runs_file || wrappers.script.is_some(),
             span: command.span.unwrap_or(Span::NONE),

@@ -185,11 +185,15 @@ impl Session {
     }
 
     fn read(&mut self, text: &SpannedText, run: &mut Run<'_>) {
+        let call = std::mem::take(&mut run.command);
         for line in lines(text) {
             if matches!(line.text().trim(), "quit" | "exit" | "bye") {
-                return;
+                break;
             }
-            let outcome = split(&line).and_then(|words| self.command(&words, run));
+            let outcome = split(&line).and_then(|words| {
+                run.command.clone_from(&words);
+                self.command(&words, run)
+            });
             run.report(outcome);
             // At the level `configure`, changes wait for `commit`.
             if self.level != Level::Configure || line.text().trim_start().starts_with("commit") {
@@ -197,6 +201,7 @@ impl Session {
                 run.commit(line.span());
             }
         }
+        run.command = call;
     }
 
     fn command(&mut self, mut words: &[SpannedText], run: &mut Run<'_>) -> Outcome {

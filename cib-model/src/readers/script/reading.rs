@@ -49,6 +49,11 @@ impl Script {
         })
     }
 
+    /// Returns whether the script calls pcs, crm or a tool of Pacemaker.
+    pub(super) fn calls_cluster_tool(&self) -> bool {
+        self.is_shell && self.statements.iter().any(is_tool_call)
+    }
+
     /// Returns `None` if no command acts on the cluster, as in a pasted `pcs config` with its output.
     fn of_runbook(runbook: &Runbook) -> Option<Self> {
         let text = paste::join_lines(&runbook.commands);
@@ -86,6 +91,23 @@ impl Script {
             errors,
             is_shell: true,
         })
+    }
+}
+
+/// Returns whether this is a call of a cluster tool. A sentence such as "pcs is not installed" is none.
+fn is_tool_call(invocation: &Invocation) -> bool {
+    match invocation.effect() {
+        None => false,
+        Some(Effect::Unknown {
+            has_known_subcommand,
+            ..
+        }) => has_known_subcommand,
+        Some(_) if invocation.program().is_some() => true,
+        // Pacemaker's tools take only options.
+        Some(_) => {
+            let first = invocation.arguments().first();
+            first.is_none_or(|word| word.text().starts_with('-'))
+        }
     }
 }
 

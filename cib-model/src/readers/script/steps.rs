@@ -1,6 +1,6 @@
 //! The steps of a script: each change that reaches the running cluster starts a transition of its own.
 
-use super::{Run, base};
+use super::{Run, base, labels};
 use crate::readers::draft::{Element, SpannedText, writer};
 use crate::readers::store::refusal::{self, Outcome};
 use crate::readers::store::{Store, nvsets};
@@ -14,6 +14,8 @@ pub(crate) const MAX_STEPS: usize = 100;
 pub(crate) struct Step {
     /// The span of the command.
     pub(crate) span: Span,
+    /// The command with the values of its variables, and without any word that may be a secret. It can be empty.
+    pub(crate) command: String,
     /// The CIB after the step. Its status has the transient attributes and tickets that the script has changed so far.
     /// An attribute without a value is deleted.
     pub(crate) cib: SourceFile,
@@ -66,8 +68,10 @@ impl Run<'_> {
             let cib = base::assemble(root, self.configuration.clone(), self.status.clone());
             let mut text = writer::write(&cib).text;
             text.shrink_to_fit();
+            let configurations = [&self.configuration, &self.committed];
             self.steps.push(Step {
                 span,
+                command: labels::label(&self.command, self.remote_host.as_ref(), configurations),
                 cib: SourceFile::new("", text),
                 operation,
                 has_attributes: self.status.elements().any(|it| it.tag() == "node_state"),

@@ -1,6 +1,8 @@
 //! The actions that the cluster takes when a new configuration is applied.
 
-use super::causes::{Cause, Explainer};
+use std::ops::Range;
+
+use super::causes::{Cause, Explainer, Explanation};
 use super::interruptions::Interruption;
 use super::unmanaged::Unmanaged;
 use super::{ActionKind, Change, ObjectKind, Outage, PropertyKind};
@@ -39,6 +41,26 @@ pub struct Effects {
     /// The resources that the change leaves unmanaged.
     #[doc(hidden)]
     pub unmanaged: Unmanaged,
+    /// The steps of a script. Empty unless they differ from applying it at once.
+    #[doc(hidden)]
+    pub steps: Vec<StepEffects>,
+}
+
+/// The part of the [`Effects`] that one step of a script causes.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct StepEffects {
+    /// The span of the command.
+    pub span: Span,
+    /// The command, without any word that may be a secret. It can be empty.
+    pub command: String,
+    /// The [sequence numbers](Action::sequence) of its actions.
+    pub actions: Range<usize>,
+    /// The nodes that it fences.
+    pub fenced: Vec<String>,
+    /// The nodes that it unfences.
+    pub unfenced: Vec<Unfencing>,
+    /// The nodes that it stops, even if a later step starts them.
+    pub stopped: Vec<String>,
 }
 
 /// An action on one resource, and its reason.
@@ -123,6 +145,7 @@ impl Effects {
             outages: Vec::new(),
             interruptions: Vec::new(),
             unmanaged: Unmanaged::default(),
+            steps: Vec::new(),
         }
     }
 
@@ -131,7 +154,7 @@ impl Effects {
         clusters: [&Cluster<'_>; 2],
         changes: &[Change],
     ) -> Self {
-        let explanations = Explainer::new(clusters, changes).explain(&reconfiguration.actions);
+        let explanations = explain(reconfiguration, clusters, changes);
         let actions = reconfiguration
             .actions
             .iter()
@@ -200,8 +223,28 @@ impl Effects {
             outages: Vec::new(),
             interruptions: Vec::new(),
             unmanaged: Unmanaged::default(),
+            steps: Vec::new(),
         }
     }
+}
+
+/// Returns one explanation for each action of the latest change.
+fn explain(
+    reconfiguration: &Reconfiguration<'_, '_>,
+    clusters: [&Cluster<'_>; 2],
+    changes: &[Change],
+) -> Vec<Explanation> {
+    let actions = &reconfiguration.actions;
+    let mut explanations = Explainer::new(clusters, changes).explain(actions);
+    for (action, explanation) in actions.iter().zip(&mut explanations) {
+        if reconfiguration.follows_quorum_loss(action) {
+            *explanation = Explanation {
+                reason: "quorum is lost".to_owned(),
+                ..Explanation::default()
+            };
+        }
+    }
+    explanations
 }
 
 /// Returns whether the changes concern the fencing levels, or more than the operations of a device that may fence a node.

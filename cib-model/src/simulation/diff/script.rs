@@ -4,7 +4,9 @@ use std::collections::BTreeSet;
 
 use super::changes::{self, Change};
 use super::interruptions::OutageTracker;
-use super::{Action, Cause, DiffOptions, Effects, NotPredicted, outages, sections, status};
+use super::{
+    Action, Cause, DiffOptions, Effects, NotPredicted, StepEffects, outages, sections, status,
+};
 use crate::cib::{Parsed, parse};
 use crate::cluster::Cluster;
 use crate::cluster::changed::changed_cluster;
@@ -195,6 +197,17 @@ pub(super) fn simulate(
             let own = changes::compare(previous, cluster).changes;
             let effects = Effects::new(reconfiguration, [previous, cluster], &own);
             let earlier = all.actions.len();
+            all.steps.push(StepEffects {
+                span: step.span,
+                command: step.command.clone(),
+                actions: earlier..earlier + effects.actions.len(),
+                fenced: effects.fenced.clone(),
+                unfenced: effects.unfenced.clone(),
+                stopped: match &step.operation {
+                    Some(Operation::Stop(nodes)) => nodes.clone(),
+                    _ => Vec::new(),
+                },
+            });
             all.actions
                 .extend(effects.actions.into_iter().map(|action| {
                     let causes = action.causes.iter();

@@ -5,6 +5,7 @@
 
 pub(crate) mod checkpoint;
 mod nodes;
+mod quorum;
 mod reinterpret;
 mod sequence;
 mod transfer;
@@ -55,6 +56,10 @@ pub(crate) struct Reconfiguration<'v, 'c> {
     cleared: BTreeSet<(&'v str, &'v str)>,
     /// The nodes that an earlier configuration has fenced because of the status section, or has connected to.
     already_fenced: BTreeSet<&'v str>,
+    /// Whether the nodes that a script has stopped or fenced leave the others without quorum.
+    lacks_quorum: bool,
+    /// The number of the first transition without quorum, if the latest change has lost it.
+    quorum_lost_at: Option<usize>,
 }
 
 impl<'v, 'c> Reconfiguration<'v, 'c> {
@@ -97,6 +102,8 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
             now,
             deferred: HashMap::default(),
             cleared: BTreeSet::new(),
+            lacks_quorum: false,
+            quorum_lost_at: None,
         })
     }
 
@@ -139,22 +146,12 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
             state.no_quorum =
                 history::quorum_policy_after_change(model, [self.before.cluster, new]);
         }
-        match operation {
-            Some(Operation::Cleanup(cleanup)) => self.clean_up(cleanup, new, model, &mut state)?,
-            Some(Operation::Start(_)) if state.no_quorum.is_some() => {
-                return Err(NotKnown::new(
-                    "the cluster has no quorum, and may get it when a node starts",
-                ));
-            }
-            Some(Operation::Start(names)) => nodes::start(names, new, model, &mut state)?,
-            Some(Operation::Fence(name)) => nodes::fence(name, new, model, &mut state)?,
-            Some(Operation::SetTicket) => history::apply_lost_tickets(model, new, &mut state),
-            Some(Operation::Confirm) => {
-                return Err(NotKnown::new(
-                    "confirming that a node is off is safe only if it really is",
-                ));
-            }
-            Some(Operation::Stop(_) | Operation::SetAttribute) | None => {}
+        self.quorum_lost_at = None;
+        if let Some(operation) = operation {
+            self.run_operation(operation, new, model, &mut state)?;
+        }
+        if self.lacks_quorum {
+            state.no_quorum = quorum::policy(new, model, &state)?;
         }
         let requested: Vec<_> = state
             .to_fence
@@ -210,14 +207,100 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
         let unrequested = self.fencing_reasons.iter().map(|(node, _)| *node);
         self.fenced = unrequested.chain(requested).collect();
 
+        self.actions = steps.into_actions();
         if let Some(Operation::Stop(names)) = operation {
-            nodes::stop(names, new, model, &mut state)?;
+            state = self.stop_nodes(names, &after, model, state)?;
         }
         after.initial_state = Ok(state).into();
         self.after = Some(after);
-        self.actions = steps.into_actions();
         self.unknown_agents.append(&mut definitions.unknown_agents);
         Ok(())
+    }
+
+    /// Applies what an operation does before the cluster reacts.
+    fn run_operation(
+        &mut self,
+        operation: &Operation,
+        cluster: &'v Cluster<'c>,
+        model: &Model<'v>,
+        state: &mut ClusterState,
+    ) -> Result<(), NotKnown<'v>> {
+        match operation {
+            Operation::Cleanup(cleanup) => self.clean_up(cleanup, cluster, model, state)?,
+            Operation::Start(_) if state.no_quorum.is_some() => {
+                return Err(NotKnown::new(
+                    "the cluster has no quorum, and may get it when a node starts",
+                ));
+            }
+            Operation::Start(names) => {
+                self.lacks_quorum = nodes::start(names, self.lacks_quorum, cluster, model, state)?;
+            }
+            Operation::Fence(name) => {
+                let lacked_quorum = self.lacks_quorum || state.no_quorum.is_some();
+                self.lacks_quorum = nodes::fence(name, cluster, model, state)?;
+                if self.lacks_quorum && !quorum::is_ignored(cluster, model) {
+                    if lacked_quorum {
+                        return Err(NotKnown::new(
+                            "a node is fenced while the cluster has no quorum",
+                        ));
+                    }
+                    self.quorum_lost_at = Some(0);
+                }
+            }
+            Operation::SetTicket => history::apply_lost_tickets(model, cluster, state),
+            Operation::Confirm => {
+                return Err(NotKnown::new(
+                    "confirming that a node is off is safe only if it really is",
+                ));
+            }
+            Operation::Stop(_) | Operation::SetAttribute => {}
+        }
+        Ok(())
+    }
+
+    /// Takes emptied nodes offline. If that costs quorum, the others react to it.
+    fn stop_nodes(
+        &mut self,
+        names: &[String],
+        drill: &Drill<'v, 'c>,
+        model: &Model<'v>,
+        mut state: ClusterState,
+    ) -> Result<ClusterState, NotKnown<'v>> {
+        self.lacks_quorum = nodes::stop(names, drill.cluster, model, &mut state)?;
+        if !self.lacks_quorum {
+            return Ok(state);
+        }
+
+        state.no_quorum = quorum::policy(drill.cluster, model, &state)?;
+        if state.no_quorum.is_none() || model.starts_disabled {
+            return Ok(state);
+        }
+
+        // Separate steps keep a move and the later stop apart.
+        let mut steps = Steps::default();
+        let settled = drill.settle_observed(model, &state, &mut |from, transition| {
+            steps.add_transition(model, from, transition);
+        });
+        let first = self
+            .actions
+            .iter()
+            .map(|action| action.transition + 1)
+            .max()
+            .unwrap_or(0);
+        self.quorum_lost_at = Some(first);
+        for mut action in steps.into_actions() {
+            action.transition += first;
+            self.actions.push(action);
+        }
+        Ok(settled?.state)
+    }
+
+    /// Returns whether an action of the latest change is a stop or demotion because that change has cost quorum.
+    pub(crate) fn follows_quorum_loss(&self, action: &PlannedAction<'_>) -> bool {
+        matches!(action.kind, ActionKind::Stop | ActionKind::Demote)
+            && self
+                .quorum_lost_at
+                .is_some_and(|first| action.transition >= first)
     }
 
     /// Marks and returns the nodes whose recorded state requires fencing only with the new configuration.

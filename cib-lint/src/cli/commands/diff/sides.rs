@@ -134,9 +134,14 @@ impl<'a> Sides<'a> {
         }
         if let [path] = &self.paths[..]
             && extent == Extent::One
-            && let Some(script) = read_script(path, path)
         {
-            return Ok(script);
+            if input::is_pipe(path) {
+                let limit_gib = args.settings.archive.unpack_limit;
+                return Ok(input::read_piped_change(path, limit_gib));
+            }
+            if let Some(script) = read_script(path, path) {
+                return Ok(script);
+            }
         }
 
         // A path that the change deletes has no files.

@@ -85,6 +85,9 @@ impl Reader<'_> {
         let wrappers = Wrappers::of(&command.words);
         self.surroundings.lacks_environment |= wrappers.resets_environment;
         self.surroundings.host = wrappers.host.clone().or(self.surroundings.host.take());
+        let written_words = self
+            .lists_all()
+            .then(|| command.words[wrappers.length..].to_vec());
         let tool = self.rewrite_tool(&mut command, wrappers.length);
         let script = wrappers.script.as_ref().and_then(|script| {
             if script.is_empty() {
@@ -100,6 +103,7 @@ impl Reader<'_> {
 
         let mut invocation = Invocation::new(&command, &wrappers, &self.surroundings);
         invocation.rewritten_tool.clone_from(&tool);
+        invocation.written_words = written_words.unwrap_or_default();
         invocation.is_last &= self.depth == 0;
         // A shell on another node reads a script that is not known.
         if script.is_none()

@@ -20,6 +20,7 @@ pub(crate) struct Checkpoint {
     cleared: Vec<Instance>,
     already_fenced: Vec<String>,
     unknown_agents: BTreeSet<String>,
+    lacks_quorum: bool,
 }
 
 /// A resource on a node.
@@ -81,6 +82,7 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
                 .map(|&node| node.to_owned())
                 .collect(),
             unknown_agents: self.unknown_agents.clone(),
+            lacks_quorum: self.lacks_quorum,
         }
     }
 
@@ -107,6 +109,7 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
         self.cleared = saved.cleared.iter().map(Instance::key).collect();
         self.already_fenced = saved.already_fenced.iter().map(String::as_str).collect();
         self.unknown_agents.clone_from(&saved.unknown_agents);
+        self.lacks_quorum = saved.lacks_quorum;
         Ok(self)
     }
 }

@@ -1,20 +1,22 @@
 //! Changes the state of nodes while a configuration is replaced.
 
-use crate::cluster::{Cluster, NoQuorumPolicy, UncleanReason};
+use super::quorum;
+use crate::cluster::{Cluster, UncleanReason};
 use crate::simulation::drill::index::NodeId;
 use crate::simulation::drill::model::Model;
 use crate::simulation::drill::outcome::NotKnown;
 use crate::simulation::drill::simulator::events::failing_node;
-use crate::simulation::drill::simulator::quorum::{members, no_quorum_policy, online_members};
+use crate::simulation::drill::simulator::quorum::{members, online_members};
 use crate::simulation::drill::state::{ClusterState, FencingCause, NodeState};
 
-/// Brings nodes online. Without a name, it is the only one that is offline.
+/// Brings nodes online, and returns whether quorum is lacking afterwards. Without a name, it is the only offline node.
 pub(super) fn start<'v>(
     names: &[String],
+    lacked_quorum: bool,
     cluster: &Cluster<'_>,
     model: &Model<'v>,
     state: &mut ClusterState,
-) -> Result<(), NotKnown<'v>> {
+) -> Result<bool, NotKnown<'v>> {
     let was_down = online_members(model, state).is_empty();
     let is_named =
         |node: &NodeId| names.is_empty() || names.iter().any(|it| it == model.nodes[*node].name);
@@ -36,21 +38,32 @@ pub(super) fn start<'v>(
     let all: Vec<_> = members(model).map(|it| model.nodes[it].name).collect();
     // Two nodes usually have `two_node`, which implies `wait_for_all`.
     let waits = cluster.waits_for_all().unwrap_or(all.len() == 2);
-    if was_down && waits && online_members(model, state) != all && !ignores_quorum(cluster, model) {
+    let needs_quorum = !quorum::is_ignored(cluster, model);
+    if (was_down || lacked_quorum) && waits && needs_quorum && online_members(model, state) != all {
         return Err(NotKnown::new(
             "with `wait_for_all`, which `two_node` implies, nothing starts until all nodes are online",
         ));
     }
-    check_quorum(&all, cluster, model, state)
+
+    let lacks_quorum = quorum::is_lost(&all, cluster, model, state)?;
+    // Nodes that have never had quorum do not react like those that lose it.
+    if was_down && lacks_quorum && needs_quorum {
+        return Err(quorum::too_few_nodes(
+            model,
+            state,
+            "have no quorum: no service starts",
+        ));
+    }
+    Ok(lacks_quorum)
 }
 
-/// Takes nodes offline, after the cluster has had the chance to empty them.
+/// Takes nodes offline, after the cluster has had the chance to empty them. Returns whether quorum is lacking afterwards.
 pub(super) fn stop<'v>(
     names: &[String],
     cluster: &Cluster<'_>,
     model: &Model<'v>,
     state: &mut ClusterState,
-) -> Result<(), NotKnown<'v>> {
+) -> Result<bool, NotKnown<'v>> {
     if cluster.switched_on("shutdown-lock").is_some() {
         return Err(NotKnown::new(
             "`shutdown-lock` ties resources to the node that stops",
@@ -67,15 +80,16 @@ pub(super) fn stop<'v>(
         }
         state.nodes[node] = NodeState::Down;
     }
-    check_quorum(&before, cluster, model, state)
+    quorum::is_lost(&before, cluster, model, state)
 }
 
+/// Fences a node, and returns whether quorum is lacking afterwards.
 pub(super) fn fence<'v>(
     name: &str,
     cluster: &Cluster<'_>,
     model: &Model<'v>,
     state: &mut ClusterState,
-) -> Result<(), NotKnown<'v>> {
+) -> Result<bool, NotKnown<'v>> {
     let node = failing_node(model, name)?;
     if !model.fencing_enabled {
         return Err(NotKnown::new(
@@ -85,7 +99,7 @@ pub(super) fn fence<'v>(
     let before = online_members(model, state);
     state.fence(model, node, FencingCause::Unclean(UncleanReason::Gone));
     state.fence_broken_guests(model);
-    check_quorum(&before, cluster, model, state)
+    quorum::is_lost(&before, cluster, model, state)
 }
 
 /// Ends the standby of the nodes whose transient attribute a script has replaced or deleted.
@@ -132,34 +146,4 @@ pub(super) fn unseen_remotes<'v>(
     managed
         .map(|(name, unit)| (name, state.running[unit].is_some()))
         .collect()
-}
-
-fn ignores_quorum(cluster: &Cluster<'_>, model: &Model<'_>) -> bool {
-    no_quorum_policy(cluster, model) == NoQuorumPolicy::Ignore
-}
-
-/// Fails if the online nodes may lack quorum, which the nodes `before` had. Without `corosync.conf`, one of two nodes
-/// is taken to have it, as with `two_node`.
-fn check_quorum<'v>(
-    before: &[&str],
-    cluster: &Cluster<'_>,
-    model: &Model<'v>,
-    state: &ClusterState,
-) -> Result<(), NotKnown<'v>> {
-    let after = online_members(model, state);
-    let mut lost = before.to_vec();
-    lost.retain(|name| !after.contains(name));
-    let all = members(model).count();
-    let online = after.len();
-    let problem = match cluster.keeps_quorum(before, &lost) {
-        _ if online == 0 => return Ok(()),
-        Some(false) if !ignores_quorum(cluster, model) => {
-            "lose quorum: `no-quorum-policy` applies to all services"
-        }
-        None if all > 2 && 2 * online <= all => "may lack quorum",
-        _ => return Ok(()),
-    };
-    Err(NotKnown::new(format!(
-        "only {online} of {all} nodes are online afterwards, and {problem}"
-    )))
 }
