@@ -181,4 +181,9 @@ fn each_cluster_accepts_its_own_finding() {
         matches!(&lines[..], [line] if line.starts_with("fleet/red/")),
         "{lines:?}"
     );
+    assert!(
+        sandbox
+            .lines_of("allow-without-effect", &["fleet"])
+            .is_empty()
+    );
 }

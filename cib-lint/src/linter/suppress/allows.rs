@@ -9,7 +9,7 @@ use cib_model::secrets::Secrets;
 use cib_model::text::quote_value;
 use cib_model::value::DateTime;
 use cib_rules::finding::Finding;
-use cib_rules::internal::{MACHINE_OF_ANOTHER_CLUSTER, ids};
+use cib_rules::internal::ids;
 use cib_rules::{Rule, Severity, Subject, reading};
 use foldhash::HashMap;
 use index::{CommentSweep, SettingsIndex};
@@ -18,6 +18,7 @@ use crate::linter::allow::{Allow, Directives, Expiry};
 use crate::linter::core_checks::verdict::{Fenceability, NodeVerdict};
 use crate::linter::diagnostic::Diagnostic;
 use crate::linter::review::{Excuse, Review};
+use crate::linter::shared_machines::compares_clusters;
 use crate::linter::{Config, Linter};
 use crate::report::not_checked::{Cause, NotChecked, Topic};
 use crate::report::objects::quoted_names;
@@ -99,7 +100,7 @@ impl Linter {
     /// Returns whether an allow of a rule is unused if it matches nothing.
     fn can_tell_unused(&self, rule: &Rule) -> bool {
         // These rules need further files, which this run may lack.
-        let compares_files = is_about_change(rule) || rule == MACHINE_OF_ANOTHER_CLUSTER;
+        let compares_files = is_about_change(rule) || compares_clusters(rule);
         self.reports_all_of(rule) && !compares_files
     }
 

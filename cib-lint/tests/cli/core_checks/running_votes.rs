@@ -48,8 +48,8 @@ pub(super) fn node(quorum: &str, tools: &str) -> Sandbox {
 }
 
 pub(super) fn run_live(sandbox: &Sandbox, args: &[&str], variables: &[(&str, &str)]) -> RunResult {
-    // `status --live` takes no files, so it knows only the running votes.
-    let files: &[&str] = if args.first() == Some(&"status") {
+    // `status --live` and `show --live` take no files, so they know only the running votes.
+    let files: &[&str] = if matches!(args.first(), Some(&("status" | "show"))) {
         &[]
     } else {
         &["corosync.conf"]
