@@ -43,6 +43,17 @@ fn probe(spec: &str, cib: &str, scripts: &[(&str, &str)]) -> RunOutput {
 }
 
 fn probe_with(flags: &[&str], spec: &str, cib: &str, scripts: &[(&str, &str)]) -> RunOutput {
+    probe_in(&[], flags, spec, cib, scripts)
+}
+
+/// Each of the `variables` has the form `NAME=VALUE`.
+fn probe_in(
+    variables: &[&str],
+    flags: &[&str],
+    spec: &str,
+    cib: &str,
+    scripts: &[(&str, &str)],
+) -> RunOutput {
     let folder = tempfile::tempdir().unwrap();
     fs::write(folder.path().join("cib.xml"), cib).unwrap();
     let defaults = [
@@ -59,6 +70,7 @@ fn probe_with(flags: &[&str], spec: &str, cib: &str, scripts: &[(&str, &str)]) -
         fs::set_permissions(path, fs::Permissions::from_mode(0o755)).unwrap();
     }
     let probe = Invocation::new("/usr/bin/env")
+        .args(variables)
         .args(as_root())
         .args([CIB_GEN, "probe", "-"])
         .args(flags)
@@ -218,4 +230,16 @@ fn device_of_the_old_agent_fails_only_for_another_domain() {
     let wrong = probe(&spec, &with_old_device("b:other"), &[]);
     assert_result(&wrong, 1, "`st-b` names another domain, `other`");
     assert_result(&wrong, 1, "correct or remove it");
+}
+
+#[test]
+fn warns_that_it_compares_with_a_shadow() {
+    for (variables, is_named) in [(&["CIB_shadow=try"][..], true), (&[], false)] {
+        let ran = probe_in(variables, &[], SPEC, &applied(SPEC), &[]);
+        assert_eq!(
+            ran.stderr.contains("the shadow CIB `try`"),
+            is_named,
+            "{ran:?}"
+        );
+    }
 }

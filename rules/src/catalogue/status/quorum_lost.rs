@@ -1,5 +1,6 @@
 //! `quorum-lost`: a partition without quorum
 
+use cib_model::cib::Attr;
 use cib_model::internal::{lacks_quorum, missing_members};
 
 use crate::prelude::*;
@@ -74,6 +75,6 @@ fn check(cx: &mut Context<'_>) {
         .have_quorum
         .as_ref()
         .filter(|quorum| quorum.get() == Ok(false));
-    let span = quorum.map_or(cluster.root_tag, |quorum| quorum.span());
+    let span = quorum.map_or(cluster.root_tag, Attr::span);
     cx.report(Finding::new(Subject::new("cluster", ""), span, message).help(help));
 }

@@ -55,8 +55,8 @@ pub(super) fn before_score(
     let word = rest
         .next()
         .filter(|word| is_name(word) && !store.has(word.text()))?;
-    let score = rest.next_if(scores::is_score)?;
-    let place = format!("before {}", quote_value(score.text()));
+    let next = rest.next_if(scores::is_score)?;
+    let place = format!("before {}", quote_value(next.text()));
     (rest.remaining() >= resources).then(|| unexpected(word, &place))
 }
 

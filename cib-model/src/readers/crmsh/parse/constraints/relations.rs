@@ -14,11 +14,11 @@ const KINDS: [&str; 3] = ["Mandatory", "Optional", "Serialize"];
 pub(in crate::readers) fn parse_colocation(
     cursor: &mut Cursor<'_>,
     span: Span,
-    store: &Store,
+    known: &Store,
 ) -> Result<Element, SyntaxError> {
     let id = cursor.expect("a name")?;
     let mut element = Element::new("rsc_colocation", span).with("id", id.clone());
-    extra_words::before_score(cursor, 2, store).map_or(Ok(()), Err)?;
+    extra_words::before_score(cursor, 2, known).map_or(Ok(()), Err)?;
     let Some(score) = cursor.next_if(scores::is_score) else {
         return Err(scores::missing_score_error(
             cursor,
@@ -45,11 +45,11 @@ pub(in crate::readers) fn parse_colocation(
 pub(in crate::readers) fn parse_order(
     cursor: &mut Cursor<'_>,
     span: Span,
-    store: &Store,
+    known: &Store,
 ) -> Result<Element, SyntaxError> {
     let id = cursor.expect("a name")?;
     let mut element = Element::new("rsc_order", span).with("id", id.clone());
-    extra_words::before_score(cursor, 2, store).map_or(Ok(()), Err)?;
+    extra_words::before_score(cursor, 2, known).map_or(Ok(()), Err)?;
     if let Some(kind) = cursor.next_if(scores::is_score) {
         let kind = order_kind(&scores::without_colon(kind));
         element.set("kind", kind.span(), kind);
@@ -101,11 +101,11 @@ fn order_kind(written: &SpannedText) -> SpannedText {
 pub(in crate::readers) fn parse_ticket(
     cursor: &mut Cursor<'_>,
     span: Span,
-    store: &Store,
+    known: &Store,
 ) -> Result<Element, SyntaxError> {
     let id = cursor.expect("a name")?;
     let mut element = Element::new("rsc_ticket", span).with("id", id.clone());
-    extra_words::before_score(cursor, 1, store).map_or(Ok(()), Err)?;
+    extra_words::before_score(cursor, 1, known).map_or(Ok(()), Err)?;
     let Some(ticket) = cursor.next_if(scores::is_score) else {
         return Err(cursor.expected_error("a ticket with a colon"));
     };
