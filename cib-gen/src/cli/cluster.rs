@@ -63,13 +63,13 @@ impl ClusterArguments {
             |path: &Option<OsString>| path.as_deref().map(input::read_nonempty_file).transpose();
         let base = if self.live {
             let live = LiveCib::from_environment();
-            if let Some(note) = live.note() {
-                messages.remark(&note);
-            }
             let name = live.to_string();
             crash::add_input(&name);
             privacy::record_other_input();
             let bytes = cibadmin::query().map_err(Failure::Live)?;
+            if let Some(note) = live.note() {
+                messages.remark(&note);
+            }
             let cib = input::decode_text(&name, bytes)?;
             // The result would lack the hidden parts, and so delete them.
             if cibadmin::may_be_filtered(&cib) {

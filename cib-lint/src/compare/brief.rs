@@ -103,6 +103,36 @@ impl DiffReport {
         (!clauses.is_empty()).then(|| clauses.join(", and "))
     }
 
+    /// Returns a clause such as "demotes `db`", for the demotions that are neither a switchover nor an outage.
+    pub(crate) fn demotions(&self) -> Option<String> {
+        let has_outage = |id: &String| {
+            self.services
+                .outages
+                .iter()
+                .any(|outage| outage.primitives.contains(id))
+        };
+        let mut ids = Vec::new();
+        for action in &self.actions {
+            if action.action == ActionKind::Demote
+                && !is_switchover(action, &self.actions)
+                && !has_outage(&action.resource)
+            {
+                ids.push(&action.resource);
+            }
+        }
+        (!ids.is_empty()).then(|| format!("demotes {}", self.services.list(ids)))
+    }
+
+    /// Returns whether a service stops, or is no longer promoted.
+    pub(crate) fn ends_a_service(&self) -> bool {
+        let mut stops = self
+            .actions
+            .iter()
+            .filter(|action| action.action == ActionKind::Stop);
+        stops.any(|action| !self.services.is_fence_device(&action.resource))
+            || self.demotions().is_some()
+    }
+
     /// Returns the failures that end a little worse, as with a failback. They get no warning.
     pub(crate) fn minor_consequences(&self) -> Vec<String> {
         rows::list_consequences(self.of_kind(ConsequenceKind::MinorFailure), "new")

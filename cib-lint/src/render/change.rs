@@ -100,7 +100,7 @@ impl<'r> ChangeSummary<'r> {
         let entries: Vec<_> = entries.into_values().flatten().collect();
         sections.sort_by_cached_key(|section| section.news().0);
         Self {
-            headline: headline::headline(review, outcome, &sections, &problems, &entries),
+            headline: headline::headline(review, outcome, &results, &sections, &problems, &entries),
             sections,
             problems,
             entries,

@@ -43,7 +43,7 @@ impl Linter {
 ///
 /// let mut summary = Vec::new();
 /// render::markdown_change(&change, Gate::default(), &mut summary)?;
-/// assert!(summary.starts_with(b"### cib-lint failed: `b` "));
+/// assert!(summary.starts_with(b"### cib-lint failed: `cib.crm`: `b` "));
 /// # Ok::<(), Box<dyn std::error::Error>>(())
 /// ```
 #[derive(Debug)]

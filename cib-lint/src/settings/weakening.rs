@@ -30,7 +30,7 @@ pub(crate) fn describe(old: &Settings, new: &Settings) -> Vec<String> {
 
     let mut clauses = Vec::from_iter(describe_lost_rules(&lost_rules, old, new));
     clauses.extend(clause("no longer runs", lost_checks.iter().map(id)));
-    clauses.extend(clause("changes", changed_checks.map(id)));
+    clauses.extend(clause("changes the custom check", changed_checks.map(id)));
     clauses.extend(clause("lowers the severity of", lowered.map(id)));
     if old.strict && !new.strict {
         clauses.push("drops `strict`".to_owned());
@@ -38,6 +38,12 @@ pub(crate) fn describe(old: &Settings, new: &Settings) -> Vec<String> {
     if new.gate().fail_on > old.gate().fail_on {
         let level = old.gate().fail_on.unwrap_or(Severity::Warning);
         clauses.push(format!("no longer fails for {level}s"));
+    }
+
+    // Another baseline can hide any finding. Its folder differs between the two sides.
+    let baseline = |settings: &Settings| Some(settings.baseline.as_ref()?.file_name()?.to_owned());
+    if new.baseline.is_some() && baseline(old) != baseline(new) {
+        clauses.push("sets another `baseline`".to_owned());
     }
 
     let profiles = |settings: &Settings| {

@@ -1,24 +1,29 @@
 //! The first line of the summary of a change. It alone must tell a harmless change from a serious one.
 
 use cib_model::internal::Phase;
-use cib_model::text::quote_value;
-use cib_rules::internal::{MACHINE_OF_ANOTHER_NODE, ids};
+use cib_model::text::{quote_value, truncated_list};
+use cib_rules::internal::{Impact, MACHINE_OF_ANOTHER_NODE, Words, ids};
 use cib_rules::{Area, Category, CoreCheck, Severity};
 
 use super::Section;
 use crate::compare::DiffReport;
 use crate::compare::brief::Detail;
 use crate::compare::preconditions::Caveat;
+use crate::linter::core_checks::CoreResult;
 use crate::linter::review::Review;
 use crate::render::common::problems::Problem;
+use crate::render::common::repository_path;
 use crate::report::core_status::Status;
+use crate::report::ids::ClusterId;
 use crate::report::not_checked::{Cause, NotChecked, Omission, Topic};
 use crate::report::objects::quoted_names;
 use crate::report::outcome::Outcome;
 use crate::text::phrases::{count, first_clause};
 
-/// The maximum number of clusters, and of cautions about each, that a headline describes.
-const MAX_CLAUSES: usize = 3;
+/// The maximum number of clusters and files that a headline describes. A reviewer may read nothing else.
+const MAX_SUBJECTS: usize = 12;
+/// The maximum number of cautions about one cluster.
+const MAX_CAUTIONS: usize = 3;
 
 /// The importance of what happens to a cluster, the highest first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -28,10 +33,14 @@ pub(super) enum Rank {
     Undecided,
     Error,
     Warning,
+    /// Weaker settings affect all later reviews.
+    Settings,
     /// A caution, which cannot fail the run.
     Regression,
     /// A file that the change may depend on is not checked.
     Skipped,
+    /// A service is stopped or deleted on purpose.
+    Stop,
     Effect,
     NotPredicted,
     Harmless,
@@ -42,6 +51,7 @@ pub(super) enum Rank {
 pub(super) fn headline(
     review: &Review,
     outcome: Outcome,
+    results: &[CoreResult],
     sections: &[Section<'_>],
     problems: &[Problem<'_>],
     entries: &[&NotChecked],
@@ -49,7 +59,8 @@ pub(super) fn headline(
     let mut news = Vec::new();
     for section in sections {
         let (rank, text) = section.news();
-        news.push((rank, text.map(|text| format!("{}: {text}", section.name()))));
+        let name = cluster_name(review, section.results[0].cluster);
+        news.push((rank, text.map(|text| format!("{name}: {text}"))));
     }
     news.extend(worst(problems).map(|(rank, problem)| (rank, Some(describe_problem(problem)))));
     for entry in entries {
@@ -68,7 +79,7 @@ pub(super) fn headline(
                 Some(format!("skips {file}, which is no configuration")),
             ),
             (None, _) if entry.topic == Topic::WeakerSettings => {
-                (Rank::Regression, Some(format!("{file}: {}", entry.message)))
+                (Rank::Settings, Some(format!("{file}: {}", entry.message)))
             }
             (None, Cause::Regression) => (
                 Rank::Regression,
@@ -81,7 +92,10 @@ pub(super) fn headline(
     news.dedup();
 
     let is_harmless = news.iter().all(|(rank, _)| *rank == Rank::Harmless);
-    let mut clauses = limited(news.into_iter().filter_map(|(_, text)| text).collect());
+    let mut clauses = limited(
+        news.into_iter().filter_map(|(_, text)| text).collect(),
+        MAX_SUBJECTS,
+    );
     if is_harmless {
         // Without its old files, a cluster may have changed although it has no section.
         let mut clusters = review.clusters.iter();
@@ -94,16 +108,52 @@ pub(super) fn headline(
         };
         clauses.push(effect.to_owned());
     }
+    if matches!(outcome, Outcome::Passed | Outcome::Unknown) {
+        clauses.extend(old_failures(review, results));
+    }
     format!(
         "{}: {}",
-        result(review, outcome, sections),
+        result(review, outcome, results),
         clauses.join("; ")
     )
 }
 
-/// Returns "passed" only if all checks were decided, and none fails in a changed cluster.
-fn result(review: &Review, outcome: Outcome, sections: &[Section<'_>]) -> &'static str {
-    let mut checks = sections.iter().flat_map(|section| &section.results);
+/// Names the clusters in which a check fails as it did in the baseline.
+fn old_failures(review: &Review, results: &[CoreResult]) -> Option<String> {
+    let mut failures = results
+        .iter()
+        .filter(|result| {
+            let past = review.cluster(result.cluster).past.as_ref();
+            result.outcome.status == Status::Failed
+                && past.and_then(|past| past.status(result.check)) == Some(Status::Failed)
+        })
+        .peekable();
+    let first = failures.peek()?.check;
+    let mut names = Vec::new();
+    let mut check = format!("the {} check", Words::of(first).id);
+    for failure in failures {
+        names.push(cluster_name(review, failure.cluster));
+        if failure.check != first {
+            "a core check".clone_into(&mut check);
+        }
+    }
+    names.dedup();
+    Some(format!(
+        "as before, {check} fails in {}",
+        truncated_list(names.into_iter(), MAX_CAUTIONS)
+    ))
+}
+
+/// Returns the quoted name of a cluster.
+fn cluster_name(review: &Review, id: ClusterId) -> String {
+    let identity = &review.cluster(id).identity;
+    let file = repository_path(&review.main_file(id).name, None);
+    quote_value(identity.name().unwrap_or(&identity.title(file)))
+}
+
+/// Returns "passed" only if all checks were decided, and none fails.
+fn result(review: &Review, outcome: Outcome, results: &[CoreResult]) -> &'static str {
+    let mut checks = results.iter();
     let worst = review.report.worst();
     let has_passed = outcome == Outcome::Passed
         && worst < Some(Severity::Error)
@@ -142,21 +192,15 @@ fn describe_problem(problem: &Problem<'_>) -> String {
     heading
 }
 
-fn limited(mut clauses: Vec<String>) -> Vec<String> {
-    if clauses.len() > MAX_CLAUSES {
-        let others = clauses.drain(MAX_CLAUSES..).count();
+fn limited(mut clauses: Vec<String>, max: usize) -> Vec<String> {
+    if clauses.len() > max {
+        let others = clauses.drain(max..).count();
         clauses.push(format!("and {others} more"));
     }
     clauses
 }
 
 impl Section<'_> {
-    /// Returns the quoted name of the cluster.
-    fn name(&self) -> String {
-        let identity = &self.cluster().identity;
-        quote_value(identity.name().unwrap_or(&identity.title(self.file())))
-    }
-
     /// Returns the most important thing that the change does to the cluster. There is no text if it does nothing.
     pub(super) fn news(&self) -> (Rank, Option<String>) {
         let (rank, mut text) = self.main_news();
@@ -227,11 +271,16 @@ impl Section<'_> {
             }
             let effects = (!effects.is_empty()).then(|| effects.join("; "));
 
+            let rank = if report.ends_a_service() {
+                Rank::Stop
+            } else {
+                Rank::Effect
+            };
             match (effects, report.is_fully_predicted()) {
-                (Some(effects), true) => return (Rank::Effect, Some(effects)),
+                (Some(effects), true) => return (rank, Some(effects)),
                 (Some(effects), false) => {
                     return (
-                        Rank::Effect,
+                        rank,
                         Some(format!("{effects} (other effects not predicted)")),
                     );
                 }
@@ -352,22 +401,21 @@ impl Section<'_> {
                 .into_iter()
                 .filter_map(|concern| concern.clause),
         );
-        limited(clauses)
+        limited(clauses, MAX_CAUTIONS)
     }
 
-    /// Describes the main harm, followed by the fencing that the change retargets.
+    /// Describes an outage and the nodes or the check that the change breaks, followed by the fencing that it retargets.
     fn harm(&self) -> Option<String> {
-        let mut clauses = vec![self.main_harm()?];
+        let mut clauses = Vec::from_iter(self.outage().into_iter().chain(self.core_harm()));
+        if clauses.is_empty() {
+            return None;
+        }
+        clauses.extend(self.prediction.and_then(DiffReport::demotions));
         let mut problems = self.problems.iter().map(|problem| problem.first.finding);
         let swap = problems.find(|finding| finding.rule == MACHINE_OF_ANOTHER_NODE);
         clauses.extend(swap.map(|finding| finding.message.clone()));
         clauses.extend(self.prediction.and_then(DiffReport::machine_clause));
         Some(clauses.join("; "))
-    }
-
-    /// Describes an outage, or else the nodes or the check that the change breaks.
-    fn main_harm(&self) -> Option<String> {
-        self.outage().or_else(|| self.core_harm())
     }
 
     fn outage(&self) -> Option<String> {
@@ -401,7 +449,12 @@ impl Section<'_> {
         }
         // Without quorum, no node can be fenced either.
         if failed.contains(&CoreCheck::Quorum) {
-            return Some("breaks quorum".to_owned());
+            let mut findings = self.problems.iter().map(|problem| problem.first.finding);
+            let cause = findings
+                .find(|finding| finding.impact_on(CoreCheck::Quorum) == Some(Impact::Fails));
+            let cause =
+                cause.map_or_default(|finding| format!(" ({})", first_clause(&finding.message)));
+            return Some(format!("breaks quorum{cause}"));
         }
         let (decline, nodes) = self.past()?.worse_nodes.first_key_value()?;
         Some(format!("{} {}", quoted_names(nodes), decline.predicate()))

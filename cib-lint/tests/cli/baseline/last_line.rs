@@ -1,6 +1,6 @@
 //! With a baseline, the text and concise reports end with the headline, and leave out the clusters that are as before.
 
-use super::verdicts::{CLUSTER, COROSYNC, review};
+use super::verdicts::{CLUSTER, COROSYNC, disabled, review};
 use crate::support::sandbox::Sandbox;
 
 /// Creates three clusters, of which `web` gets this new text.
@@ -106,4 +106,81 @@ fn unchanged_cluster_that_decides_the_result_is_named() {
             "{ran:?}"
         );
     }
+}
+
+/// Returns the last line for a change of these clusters, each with its old and its new text.
+fn last_line(clusters: &[(&str, &str)], settings: [&str; 2]) -> String {
+    let sandbox = Sandbox::new(&[]);
+    for (number, (old, new)) in (3..).zip(clusters) {
+        let name = format!("c{number}");
+        for (side, text) in [("old", old), ("new", new)] {
+            let text = text
+                .replace("demo", &name)
+                .replace("192.0.2.", &format!("192.0.{number}."));
+            sandbox.write(&format!("{side}/{name}/cib.crm"), text);
+            sandbox.write(
+                &format!("{side}/{name}/corosync.conf"),
+                COROSYNC.replace("demo", &name),
+            );
+        }
+    }
+    sandbox.write("old/cib-lint.toml", settings[0]);
+    sandbox.write("new/cib-lint.toml", settings[1]);
+    review(&sandbox, "text")
+        .stdout
+        .lines()
+        .last()
+        .unwrap()
+        .to_owned()
+}
+
+#[test]
+fn restarts_hide_no_stop_and_no_weaker_settings() {
+    let restarted = CLUSTER.replace("2.10", "2.11");
+    let stopped = CLUSTER.replace("systemd:job", "systemd:job meta target-role=Stopped");
+    let mut clusters = vec![(CLUSTER, &*restarted); 13];
+    clusters.push((CLUSTER, &stopped));
+    let line = last_line(&clusters, ["strict = true", ""]);
+    let start = "Passed with a caution: `new/cib-lint.toml`: drops `strict`; `c16`: stops `job`; ";
+    assert!(
+        line.starts_with(start) && line.ends_with("restarts `vip`; and 3 more"),
+        "{line}"
+    );
+}
+
+#[test]
+fn outage_hides_no_lost_fencing() {
+    let down = format!("{CLUSTER}location nowhere vip rule -inf: defined #uname\n");
+    for (new, loses_fencing) in [(disabled(&down), true), (down, false)] {
+        let line = last_line(&[(CLUSTER, &new)], [""; 2]);
+        assert!(line.contains("takes down `vip`"), "{line}");
+        assert_eq!(line.contains("disables fencing"), loses_fencing, "{line}");
+    }
+}
+
+#[test]
+fn outage_hides_no_demotion() {
+    let old = format!(
+        "{CLUSTER}primitive data ocf:pacemaker:Stateful\nclone copies data meta promotable=true promoted-max=1\n\
+         location first copies role=Promoted 500: a\ncolocation with-data inf: vip copies:Promoted\n"
+    );
+    let line = last_line(&[(&old, &old.replace("max=1", "max=0"))], [""; 2]);
+    assert!(
+        line.contains("takes down `vip`") && line.contains("`data`"),
+        "{line}"
+    );
+}
+
+#[test]
+fn known_failure_is_no_pass() {
+    let unfenced = disabled(CLUSTER);
+    let line = last_line(&[(CLUSTER, CLUSTER), (&unfenced, &unfenced)], [""; 2]);
+    assert_eq!(
+        line,
+        "Did not fail: no services are affected; as before, the fencing check fails in `c4`"
+    );
+    assert_eq!(
+        last_line(&[(CLUSTER, CLUSTER)], [""; 2]),
+        "Passed: no services are affected"
+    );
 }

@@ -44,6 +44,7 @@ fn weaker_settings_are_named_and_stricter_ones_pass() {
             "lowers the severity of `fence-race`",
         ),
         ("", "exclude = [\"lab\"]", "excludes `lab`"),
+        ("", "baseline = \"HEAD\"", "sets another `baseline`"),
         (CHECK, "", "no longer runs `own/monitor`"),
         ("", &always, "accepts `resource-without-monitor` for `job`"),
         (
@@ -69,7 +70,10 @@ fn weaker_settings_are_named_and_stricter_ones_pass() {
     }
 
     // Whether a changed check demands less is not known.
-    assert!(last_line(CHECK, &CHECK.replace("60s", "90s")).ends_with("changes `own/monitor`"));
+    assert!(
+        last_line(CHECK, &CHECK.replace("60s", "90s"))
+            .ends_with("changes the custom check `own/monitor`")
+    );
     assert!(!last_line(CHECK, &format!("# Since 2026.\n{CHECK}")).contains("caution"));
 }
 
@@ -100,7 +104,7 @@ fn revision_has_its_own_settings() {
         ),
         (
             "sed -i s/60s/90s/ company.toml",
-            Some("changes `own/monitor`"),
+            Some("changes the custom check `own/monitor`"),
         ),
         (
             "echo 'extend = \"../cib-lint.toml\"' >shop/cib-lint.toml",

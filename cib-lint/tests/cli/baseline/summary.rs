@@ -85,7 +85,7 @@ fn headline_has_a_verb_and_a_name() {
         ),
         (
             shop() + "property no-quorum-policy=ignore\n",
-            "failed: `demo`: breaks quorum",
+            "failed: `demo`: breaks quorum (quorum loss is ignored in this 3-node cluster)",
         ),
     ] {
         assert_eq!(headline(&change(&old, &new)), expected);

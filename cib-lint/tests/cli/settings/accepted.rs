@@ -164,12 +164,13 @@ fn baseline_hides_known_findings() {
     }
     let worse = moved.replace("uname=\"node2\"", "uname=\"node1\"");
     std::fs::write(sandbox.path("cib.xml"), worse).unwrap();
-    for baseline in ["report.json", "old.xml"] {
+    // Only the old CIB shows that the change also removes `node2`.
+    for (baseline, expected) in [
+        ("report.json", vec!["node-name-repeated"]),
+        ("old.xml", vec!["node-name-repeated", "regression"]),
+    ] {
         let result = sandbox.run(&["cib.xml", "--baseline", baseline]);
-        assert_eq!(
-            (result.code, rules(&result)),
-            (1, vec!["node-name-repeated"])
-        );
+        assert_eq!((result.code, rules(&result)), (1, expected));
     }
     // A baseline also covers findings about unused allows.
     std::fs::write(
@@ -356,7 +357,8 @@ fn finding_stays_known_when_similar_ones_disappear() {
     let run = |arguments: &[&str]| sandbox.run(&[&["cib.xml"], &select[..], arguments].concat());
     assert_eq!(run(&[]).code, 1);
     let result = run(&["--baseline", "old.xml"]);
-    assert_eq!((result.code, &*result.stdout), (0, ""));
+    assert_eq!((result.code, rules(&result)), (0, vec!["regression"]));
+    assert!(result.stdout.contains("removes node `n3`"));
 }
 
 /// GitHub merges results that share a fingerprint, which would hide the open finding.

@@ -93,7 +93,7 @@ fn comment_has_no_secret_and_cannot_be_ended() {
 }
 
 #[test]
-fn damaged_text_gets_a_warning_and_no_plan() {
+fn damaged_text_gets_a_caution_and_no_plan() {
     let wrapped = crm(&[("directory=/srv/db", "directory=\"/srv\n/db\"")]);
     let plan = diff(&xml(&[]), &wrapped, "crm");
     assert!(
@@ -103,7 +103,7 @@ fn damaged_text_gets_a_warning_and_no_plan() {
     assert!(
         diff(&xml(&[]), &wrapped, "text")
             .stdout
-            .starts_with("Warning: new:")
+            .starts_with("Caution: new:")
     );
 }
 
