@@ -258,11 +258,9 @@ fn probe_uses_ssh_without_prompting() {
                 "{ran:?}"
             );
         } else {
-            let is_refused = through_agent.starts_with("CANNOT be fenced: ");
-            assert!(
-                is_refused && through_agent.contains("`fence_virsh`"),
-                "{ran:?}"
-            );
+            // Only the last step creates the key.
+            let cause = "CANNOT be fenced: key file `/run/home/.ssh/id_ed25519` does not exist";
+            assert!(through_agent.starts_with(cause), "{ran:?}");
         }
     }
 }
