@@ -129,6 +129,7 @@ impl ReportedFinding {
     }
 
     /// Returns the steps of the [advice](Self::advice), if it has enough for a list.
+    #[cfg(feature = "html")]
     pub(crate) fn advice_list(&self) -> Option<StepList<'_>> {
         match &self.suggestion {
             Some(suggestion) => suggestion.advice.list(),
