@@ -1,6 +1,9 @@
 //! If a change makes the verdict on a node worse, `--baseline` and `diff` both fail. A repair or a rename passes both,
 //! except that `diff` fails if a repair lets a service fail back.
+//!
+//! A node that a change adds only to `corosync.conf` is judged as if it had joined, and must get a caution.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
@@ -35,7 +38,7 @@ fn history(number: u64) -> Vec<Cluster> {
 }
 
 /// Ranks the verdict of `cib-lint fencing` on each node: 2 if it is broken, 1 if it is disputed, and otherwise 0.
-fn ranks(folder: &Path) -> Vec<u8> {
+fn ranks(folder: &Path) -> BTreeMap<String, u8> {
     let report = Report::of(&["fencing"], folder);
     let verdicts = elements(&report.json["verdicts"]);
     assert!(!verdicts.is_empty(), "{report:?}");
@@ -44,7 +47,10 @@ fn ranks(folder: &Path) -> Vec<u8> {
         "disputed" => 1,
         _ => 0,
     };
-    verdicts.iter().map(rank).collect()
+    verdicts
+        .iter()
+        .map(|node| (text(&node["node"]).to_owned(), rank(node)))
+        .collect()
 }
 
 fn both_gates(root: &Path, old: &str, new: &str) -> [RunOutput; 2] {
@@ -100,18 +106,26 @@ fn check(number: u64) -> (usize, Vec<String>) {
         }
     };
 
-    let ranks: Vec<_> = (0..states.len())
-        .map(|step| ranks(&root.join(step.to_string())))
-        .collect();
     let mut harmful = 0;
     for step in 1..states.len() {
-        if ranks[step]
-            .iter()
-            .zip(&ranks[step - 1])
-            .any(|(new, old)| new > old)
-        {
+        let (old, new) = ((step - 1).to_string(), step.to_string());
+        let mut judged = root.join(&new);
+        if states[step].corosync.has_stale_entry && !states[step - 1].corosync.has_stale_entry {
+            let [review, _] = both_gates(root, &old, &new);
+            let has_caution = review.stdout.contains("has not joined yet");
+            assert!(has_caution, "cluster {number}: {review:?}");
+
+            let mut joined = states[step].clone();
+            joined.corosync = joined.corosync.with_all_listed_nodes();
+            judged = root.join("joined");
+            write_files(&joined, &judged);
+        }
+
+        let before = ranks(&root.join(&old));
+        let is_worse = |(node, rank): (String, u8)| rank > *before.get(&node).unwrap_or(&0);
+        if ranks(&judged).into_iter().any(is_worse) {
             harmful += 1;
-            expect(&(step - 1).to_string(), &step.to_string(), 1);
+            expect(&old, &new, 1);
         }
     }
 
