@@ -298,7 +298,7 @@ fn summary_begins_with_the_verdict_of_the_job() {
             restart,
             "--fail-on regression",
             true,
-            "passed: restarts `vip`",
+            "passed: `demo`: restarts `vip`",
         ),
         (
             restart,
@@ -310,7 +310,7 @@ fn summary_begins_with_the_verdict_of_the_job() {
             "sed -i /fence-b/d db/cib.crm",
             "",
             false,
-            "failed: `b` cannot be fenced",
+            "failed: `demo`: `b` cannot be fenced",
         ),
     ] {
         let runner = repository(change);
@@ -414,7 +414,7 @@ property cib-bootstrap-options: dc-version=2.1.5 stonith-enabled=true\n";
     runner
         .0
         .write("lab/cluster.crm", crm.replace("=true", "=false"));
-    let headline = "### cib-lint failed: disables fencing";
+    let headline = "### cib-lint failed: `lab/cluster.crm`: disables fencing";
     assert!(
         summary("lab/cluster.crm").starts_with(headline),
         "{}",
