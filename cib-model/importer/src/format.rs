@@ -1,1 +1,1 @@
-../../build/agents/format.rs
+../../build/src/agents/format.rs

@@ -5,7 +5,7 @@
 //! Descriptions are omitted, because they are the agent authors' own text.
 
 pub mod collect;
-// A link to the build script's module, which reads what this crate writes. `cargo package` does not follow `#[path]`.
+// A link to the module of cib-model-build that reads what this crate writes. `cargo package` does not follow `#[path]`.
 mod format;
 mod rows;
 
