@@ -4,9 +4,8 @@ mod assign;
 mod file;
 mod found;
 
-use std::collections::HashSet;
-
 use cib_model::SourceFile;
+use foldhash::HashSet;
 pub use found::{CalledBy, FoundDomain, HypervisorDomains, Inventory, Naming};
 
 use crate::diagnostic::error::{Error, InventoryProblem};
@@ -111,7 +110,7 @@ impl Inventory {
     pub fn migrating_spec(&self, naming: &Naming<'_>) -> Result<Spec, Error> {
         self.check_hypervisors()?;
         let mut distinct = self.clone();
-        let mut seen = HashSet::new();
+        let mut seen = HashSet::default();
         for found in &mut distinct.found {
             found
                 .domains

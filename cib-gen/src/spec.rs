@@ -13,7 +13,7 @@ mod sbd;
 pub(crate) mod ssh_options;
 pub(crate) mod time;
 
-use std::collections::{BTreeMap, HashSet};
+use std::collections::BTreeMap;
 
 pub use builder::{GuestBuilder, SpecBuilder};
 use cib_model::Span;
@@ -21,6 +21,7 @@ use cib_model::internal::StableSort as _;
 use cib_model::value::{Duration, Scalar as _};
 use default_agent::AgentChoice;
 pub(crate) use file::wrong_file::DOMAINS;
+use foldhash::HashSet;
 pub use guest::{Guest, Monitor};
 pub use hypervisor::Hypervisor;
 pub(crate) use hypervisor::address::ADDRESS;
@@ -228,7 +229,7 @@ impl Spec {
 
     /// Returns the first entry of each node.
     pub(crate) fn distinct_guests(&self) -> impl Iterator<Item = &Guest> {
-        let mut seen = HashSet::new();
+        let mut seen = HashSet::default();
         self.guests
             .iter()
             .filter(move |guest| seen.insert(guest.node.to_ascii_lowercase()))

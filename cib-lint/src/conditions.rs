@@ -6,8 +6,6 @@ mod blame;
 mod replication;
 mod wording;
 
-use std::collections::BTreeMap;
-
 pub(crate) use blame::Blame;
 use cib_model::cib::{Attr, Location};
 use cib_model::cluster::{
@@ -17,7 +15,7 @@ use cib_model::cluster::{
 use cib_model::diff::ActionKind;
 use cib_model::drill::PlanAction;
 use cib_model::facts::left_by;
-use cib_model::internal::{ConditionKind, Judgement, Management, management};
+use cib_model::internal::{ConditionKind, Judgement, Management, SortedGroups, management};
 use cib_model::value::DateTime;
 use cib_model::{Cluster, Span};
 pub(crate) use replication::{describe_replicas, out_of_sync, outdating_constraint, replica_state};
@@ -175,7 +173,7 @@ impl<'v, 'c> Present<'_, 'v, 'c> {
             places.extend(threshold.map(|_| (count.resource, count.node.name)));
         }
 
-        let mut nodes_by_id: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        let mut nodes_by_id = SortedGroups::default();
         for (id, node) in places {
             // A node forgets its failures when it leaves.
             let has_left = self
@@ -185,7 +183,7 @@ impl<'v, 'c> Present<'_, 'v, 'c> {
             let id = id.split_once(':').map_or(id, |(id, _)| id);
             let is_device = self.cluster.fence_device(id).is_some();
             if !has_left && !is_device {
-                nodes_by_id.entry(id).or_default().push(node);
+                nodes_by_id.push(id, node);
             }
         }
         let failures = nodes_by_id.into_iter();

@@ -206,7 +206,7 @@ pub struct Delay {
 }
 
 /// The hypervisor, board, disk or other system through which a device fences.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct Endpoint {
     /// The kind of endpoint, such as `hypervisor`, `board` or `disk`.
     pub kind: &'static str,

@@ -23,7 +23,6 @@ pub(crate) mod unloaded;
 pub(crate) mod values;
 pub(crate) mod votes;
 
-use std::collections::HashMap;
 use std::sync::OnceLock;
 
 pub use nodes::{Link, Member};
@@ -34,6 +33,7 @@ pub use release::Generation;
 pub use totem::Transport;
 
 use crate::facts::{self, CorosyncKey, CorosyncSection, CorosyncValue};
+use crate::text::hash::HashMap;
 use crate::text::{SourceFile, Span};
 use crate::value::placeholder;
 

@@ -190,7 +190,9 @@ pub use crate::simulation::priorities::with_priorities;
 #[cfg(feature = "simulation")]
 pub use crate::simulation::without_conditions::down_without_conditions;
 pub use crate::text::quote::escape_unprintable;
-pub use crate::text::sort::StableSort;
+pub use crate::text::sort::{
+    SortedGroups, StableSort, in_key_order, sorted_unique, values_in_key_order,
+};
 pub use crate::text::source::renamed;
 pub use crate::text::spaces::special_space_in_toml;
 pub use crate::text::suggest::suggest_name;

@@ -42,7 +42,6 @@ mod withheld;
 
 use std::borrow::Cow;
 use std::cell::OnceCell;
-use std::collections::HashSet;
 use std::ops::Range;
 
 use cache::CheckCache;
@@ -55,6 +54,7 @@ use tag::{Attribute, Tag};
 use crate::facts;
 use crate::host::HostFileKind;
 use crate::input::FileKind;
+use crate::text::hash::HashSet;
 use crate::text::sort::StableSort as _;
 use crate::text::{SourceFile, Span};
 
@@ -271,7 +271,7 @@ impl<'t> Search<'t> {
             found: Vec::new(),
             malformed_end: 0,
             secret_tag_end: None,
-            secret_ids: HashSet::new(),
+            secret_ids: HashSet::default(),
             name_endings: OnceCell::new(),
             cache: CheckCache::default(),
         }

@@ -4,7 +4,6 @@ pub(crate) mod cache;
 mod core_parts;
 mod host_lists;
 
-use std::collections::HashMap;
 use std::sync::Arc;
 
 use cib_model::Cluster;
@@ -18,6 +17,7 @@ use cib_model::internal::is_hidden;
 use cib_model::schema::ValidationReport;
 use cib_model::text::Language;
 use cib_model::value::DateTime;
+use foldhash::HashMap;
 
 use crate::context::cache::QueryCache;
 use crate::finding::Finding;
@@ -142,7 +142,7 @@ impl<'c> Context<'c> {
 
     /// Records one finding for each value that these point at, such as a default. It affects the subjects of all.
     pub(crate) fn report_once_per_value(&mut self, findings: Vec<Finding>) {
-        let mut indexes = HashMap::new();
+        let mut indexes = HashMap::default();
         for finding in findings {
             let affected = finding.subject.clone().into();
             let index = *indexes.entry(finding.primary.span).or_insert_with(|| {

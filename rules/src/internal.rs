@@ -16,6 +16,8 @@ pub use crate::finding::faults::Faults;
 pub use crate::host_lists::doubt::{Doubt, DoubtKind, TargetEvidence};
 pub use crate::host_lists::intent::{node_of_copy, node_of_domain, unlisted_nodes};
 pub use crate::host_lists::reading::IntendedList;
+use cib_model::internal::StableSort as _;
+
 use crate::rule::Rule;
 use crate::severity::Severity;
 pub use crate::shared::absent_nodes::{
@@ -38,6 +40,6 @@ pub fn traits(rule: &Rule) -> &'static Traits {
 pub fn severities(rule: &Rule) -> Vec<Severity> {
     let mut severities = traits(rule).other_severities.to_vec();
     severities.push(rule.severity);
-    severities.sort_unstable();
+    severities.stable_sort();
     severities
 }

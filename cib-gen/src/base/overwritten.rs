@@ -1,10 +1,10 @@
 //! Finds what a cluster would lose if a result that was made from another CIB replaced its configuration.
 
-use std::collections::HashSet;
 use std::fmt;
 
 use cib_model::Cluster;
 use cib_model::diff::{ChangeKind, ObjectKind, PropertyChange, PropertyKind, changes_between};
+use foldhash::HashSet;
 
 /// An object of a configuration, or one of its values. It is displayed by name, without the value.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]

@@ -1,10 +1,9 @@
 //! The data from which the checklist is built.
 
-use std::collections::HashSet;
-
 use cib_model::facts::DirectDriver;
 use cib_model::internal::RebootCommand;
 use cib_model::libvirt::LibvirtUri;
+use foldhash::HashSet;
 
 use crate::agent::Agent;
 use crate::plan::{Device, Plan, Target};

@@ -2,13 +2,12 @@
 //!
 //! This reads the result as cib-lint does, so it also covers the user's devices, levels and templates.
 
-use std::collections::{HashMap, HashSet};
-
 use cib_model::cluster::{FenceDevice, FencingStep};
 use cib_model::facts::Through;
 use cib_model::internal::plug_defect;
 use cib_model::libvirt::is_uuid;
 use cib_model::{Cluster, Span};
+use foldhash::{HashMap, HashSet};
 
 use super::output::Generated;
 use crate::agent::Agent;
@@ -84,7 +83,7 @@ fn omitted_device<'p>(
     step: &FencingStep<'_, '_>,
     node: &str,
 ) -> Option<&'p Device> {
-    let mut asked = HashSet::new();
+    let mut asked = HashSet::default();
     if step.level.is_some() {
         asked.extend(step.devices.iter().map(|entry| entry.name));
     }

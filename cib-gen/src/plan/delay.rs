@@ -1,10 +1,9 @@
 //! Plans the fencing delays that decide which of two nodes survives a split: the one whose fencing is delayed.
 
-use std::collections::HashSet;
-
 use cib_model::cluster::{FenceDevice, base_delay, base_delay_may_be_map};
 use cib_model::value::{Duration, Scalar as _, Score};
 use cib_model::{Cluster, Version};
+use foldhash::HashSet;
 
 use super::device::{Device, is_planned};
 use super::devices::parameter::{AGENT_DELAY, DELAY, DELAY_MAX, Parameter};
@@ -145,7 +144,7 @@ impl DelayPlanner<'_, '_> {
         if !helps {
             notes.push(Note::RandomDelayLeftOut);
         }
-        let mut delayed = HashSet::new();
+        let mut delayed = HashSet::default();
         for device in devices {
             let count = delayed.len();
             delayed.extend(device.targets.iter().map(|target| target.node.clone()));

@@ -1,7 +1,8 @@
 //! Checks that no hypervisor is also a cluster node, because both would fail together.
 
-use std::collections::HashSet;
 use std::net::IpAddr;
+
+use foldhash::HashSet;
 
 use crate::base::membership::Membership;
 use crate::diagnostic::error::{Error, Problem};
@@ -15,7 +16,7 @@ pub(super) fn check_hypervisors_are_not_nodes(
 ) -> Result<Vec<Note>, Error> {
     let guests = spec.distinct_guests().map(|guest| guest.node.clone());
     let names: Vec<_> = guests.chain(membership.nodes()).collect();
-    let mut checked = HashSet::new();
+    let mut checked = HashSet::default();
     let mut notes = Vec::new();
     for guest in spec
         .guests

@@ -2,12 +2,11 @@
 
 pub(crate) mod copies;
 
-use std::collections::HashSet;
-
 use cib_model::cib::{Attr, FencingLevel};
 use cib_model::cluster::WATCHDOG;
 use cib_model::internal::StableSort as _;
 use cib_model::{Cluster, Span};
+use foldhash::HashSet;
 
 use super::device::Device;
 use crate::base::ids::{self, Ids};
@@ -70,7 +69,7 @@ pub(super) fn plan_fencing_levels(
 
 /// Returns the target nodes in the order of the specification, without duplicates.
 pub(crate) fn target_nodes(devices: &[Device]) -> Vec<&str> {
-    let mut seen = HashSet::new();
+    let mut seen = HashSet::default();
     let targets = devices.iter().flat_map(|device| &device.targets);
     let nodes = targets.map(|target| target.node.as_str());
     nodes.filter(|node| seen.insert(*node)).collect()

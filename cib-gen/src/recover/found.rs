@@ -373,7 +373,7 @@ fn duration_option(
 
 /// Recovers `pcmk_delay_base` and its guest, if it alone decides a split. A merge keeps any other delays as they are.
 fn recover_delay(spec: &mut Spec, cluster: &Cluster<'_>) {
-    let delays = node_delays(cluster, &CrossedDevices::new());
+    let delays = node_delays(cluster, &CrossedDevices::default());
     let mut delayed = delays
         .iter()
         .filter(|(_, delay)| delay.base > Duration::ZERO);

@@ -1,14 +1,13 @@
 //! Runs cib-lint on the result, and selects the findings about planned devices, quorum and schema violations. A merge
 //! keeps the user's settings, so the result can still have mistakes.
 
-use std::collections::{HashMap, HashSet};
-
 use cib_lint::compare::DiffReport;
 use cib_lint::hazards::{Hazard, HazardKind};
 use cib_lint::{Area, Config, CoreStatus, FileReport, Linter, ReportedFinding, Rule, Severity};
 use cib_model::value::DateTime;
 use cib_model::{SourceFile, Version};
 use cib_rules::internal::{ids, traits};
+use foldhash::{HashMap, HashSet};
 
 use super::help::{help_of, is_race, quorum_help};
 use crate::diagnostic::error::{Error, Problem};
@@ -109,7 +108,7 @@ pub(super) fn relevant_findings(
 
     let has_both_nodes = target_nodes(devices).len() > 1;
     let mut messages: Vec<LintMessage> = Vec::new();
-    let mut indexes: HashMap<String, usize> = HashMap::new();
+    let mut indexes: HashMap<String, usize> = HashMap::default();
     for (at, file) in review.report.files.iter().enumerate() {
         for finding in file.findings().filter(concerned) {
             let mut message = to_message(finding, (at > 0).then_some(file));

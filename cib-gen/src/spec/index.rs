@@ -1,6 +1,6 @@
 //! Finds the entries of a specification by node and by domain. A migrating guest has one for each hypervisor.
 
-use std::collections::{BTreeMap, BTreeSet};
+use foldhash::{HashMap, HashSet};
 
 use super::Guest;
 use super::hypervisor::uri::connection_key;
@@ -11,11 +11,11 @@ pub(crate) struct GuestIndex {
     /// For each hypervisor, the first one with an equivalent URI.
     pub(super) connections: Vec<usize>,
     /// The first hypervisor with each [`connection_key`].
-    by_connection_key: BTreeMap<String, usize>,
-    by_node: BTreeMap<String, Vec<usize>>,
+    by_connection_key: HashMap<String, usize>,
+    by_node: HashMap<String, Vec<usize>>,
     /// The nodes of each connection.
-    placed: BTreeSet<(usize, String)>,
-    by_domain: BTreeMap<(usize, String), usize>,
+    placed: HashSet<(usize, String)>,
+    by_domain: HashMap<(usize, String), usize>,
 }
 
 impl GuestIndex {

@@ -3,12 +3,12 @@
 mod copies;
 mod old_settings;
 
-use std::collections::HashMap;
 use std::io;
 use std::path::{Path, PathBuf};
 
 use cib_model::SourceFile;
 use cib_model::input::{FileKind, SourceError};
+use foldhash::HashMap;
 
 use super::args::LintArgs;
 use super::input::{self, Extent, Inputs, SkippedCopy};
@@ -356,7 +356,7 @@ impl Reader<'_> {
 
     /// Lints each old cluster with the settings that it has now.
     fn lint_revision(&self, inputs: Inputs, in_git: Option<&RevisionFiles>) -> Baseline {
-        let mut scope_by_name = HashMap::new();
+        let mut scope_by_name = HashMap::default();
         for file in self.files.list() {
             let name = file.source.name();
             let old_name = in_git.and_then(|files| files.old_name(name));

@@ -1,8 +1,8 @@
 //! Parallel work on many inputs, with a progress line if it takes long.
 
 use std::io::IsTerminal as _;
-use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
-use std::thread;
+use std::sync::mpsc::{self, Receiver, RecvTimeoutError, Sender};
+use std::thread::{self, Scope};
 use std::time::Duration;
 
 use cib_model::SourceFile;
@@ -93,12 +93,17 @@ fn showing<R>(bar: &ProgressBar, work: impl FnOnce() -> R) -> R {
         return work();
     }
     thread::scope(|scope| {
-        // Dropping the sender ends the progress line.
-        let (_running, ended) = mpsc::channel();
-        // If no thread can be started, there is no progress line.
-        let _ = thread::Builder::new().spawn_scoped(scope, move || draw_progress(bar, &ended));
+        let _running = start_drawing(scope, bar);
         work()
     })
+}
+
+/// Starts the thread that draws the progress line. Dropping the result ends it.
+fn start_drawing<'s>(scope: &'s Scope<'s, '_>, bar: &'s ProgressBar) -> Sender<()> {
+    let (running, ended) = mpsc::channel();
+    // If no thread can be started, there is no progress line.
+    let _ = thread::Builder::new().spawn_scoped(scope, move || draw_progress(bar, &ended));
+    running
 }
 
 fn hidden_bar(template: &str, message: &'static str) -> ProgressBar {

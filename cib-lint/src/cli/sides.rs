@@ -1,11 +1,11 @@
 //! Finds the files of one side of a change, on disk or in git. `--baseline` and `cib-lint diff` both ask here.
 
-use std::collections::HashMap;
 use std::path::{Path, PathBuf};
 use std::slice;
 
 use cib_model::input::FileKind;
 use cib_model::internal::{Play, StableSort as _};
+use foldhash::HashMap;
 
 use super::args::LintArgs;
 use super::input::{self, Extent, Inputs, SearchSettings};
@@ -208,7 +208,7 @@ impl RevisionFiles {
             })
             .collect();
 
-        let mut old_names = HashMap::new();
+        let mut old_names = HashMap::default();
         let renames = if current.is_empty() {
             Vec::new()
         } else {

@@ -1,11 +1,12 @@
 //! Compares the related files of two configurations: `corosync.conf` by value, the others by line.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use cib_model::SourceFile;
 use cib_model::corosync::CorosyncConf;
 use cib_model::diff::PropertyKind;
 use cib_model::secrets::Secrets;
+use foldhash::HashMap;
 
 use super::side::Side;
 use super::{Change, ChangeKind, Object, Property};
@@ -106,7 +107,7 @@ fn changed_settings(old: &SourceFile, new: &SourceFile, secrets: &Secrets<'_>) -
 }
 
 /// Returns the value and line of each setting, by a name such as `totem.token` or `nodelist.node[1].ring0_addr`.
-fn settings(file: &SourceFile) -> BTreeMap<String, (&str, u32)> {
+fn settings(file: &SourceFile) -> HashMap<String, (&str, u32)> {
     const KEYS_OF_SECTIONS: [&str; 6] = [
         "nodeid",
         "name",
@@ -117,7 +118,7 @@ fn settings(file: &SourceFile) -> BTreeMap<String, (&str, u32)> {
     ];
 
     let conf = CorosyncConf::parse(file);
-    let mut settings = BTreeMap::new();
+    let mut settings = HashMap::default();
     for entry in conf.entries() {
         let path = conf.section_of(entry).map_or("", |section| &section.path);
         let key = KEYS_OF_SECTIONS

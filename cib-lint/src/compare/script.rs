@@ -1,11 +1,10 @@
 //! Applies a script, and reports the commands that the prediction does not include.
 
-use std::collections::BTreeMap;
 use std::ops::Range;
 
 use cib_model::diff::{DiffOptions, apply_script};
 use cib_model::input::Translation;
-use cib_model::internal::{StableSort as _, UnfollowedReason, accept_commands};
+use cib_model::internal::{SortedGroups, StableSort as _, UnfollowedReason, accept_commands};
 use cib_model::secrets::Secrets;
 use cib_model::{Parsed, SourceFile};
 
@@ -78,7 +77,7 @@ pub(super) fn programs(project: &Project<'_>) -> (Vec<Program>, Vec<NotChecked>)
     commands.stable_sort_by_key(|it| (it.span, &it.program));
     commands.dedup_by_key(|it| (it.span, &it.program));
 
-    let mut lines = BTreeMap::<_, Vec<u32>>::new();
+    let mut lines = SortedGroups::default();
     let mut entries = Vec::new();
     for command in commands {
         let mut program = command.program.clone();
@@ -98,10 +97,7 @@ pub(super) fn programs(project: &Project<'_>) -> (Vec<Program>, Vec<NotChecked>)
         } else {
             Topic::General
         }));
-        lines
-            .entry((program, reason))
-            .or_default()
-            .push(position.line);
+        lines.push((program, reason), position.line);
     }
 
     let mut lines: Vec<_> = lines.into_iter().collect();

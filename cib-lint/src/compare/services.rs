@@ -6,10 +6,13 @@ use cib_model::diff::{
     ChangeKind, Diff, EventChange, Harm, ObjectKind, PropertyChange, PropertyKind, Scenario,
 };
 use cib_model::drill::FailingOperation;
-use cib_model::internal::{Hindrance, Phase, Preconditions, predictions};
+use cib_model::internal::{
+    Hindrance, Phase, Preconditions, SortedGroups, in_key_order, predictions,
+};
 use cib_model::text::{prose_list, quote_value, truncated_list};
 use cib_model::value::{Scalar as _, Score};
 use cib_model::{Cluster, Span};
+use foldhash::HashMap;
 
 use super::outcomes::{describe_operation, describe_scenario, trigger};
 use super::preconditions::Caveat;
@@ -116,7 +119,7 @@ impl Services {
         services.add_movable(diff, old, new);
         services.add_nodes(diff, old, new);
 
-        let mut losses = BTreeMap::new();
+        let mut losses = HashMap::default();
         for prediction in predictions(diff) {
             let Ok(effects) = prediction.effects else {
                 continue;
@@ -162,12 +165,9 @@ impl Services {
             }
         }
 
-        let mut by_event: BTreeMap<_, Vec<_>> = BTreeMap::new();
-        for ((id, harm), scenario) in losses {
-            by_event
-                .entry((scenario, harm))
-                .or_default()
-                .push(redact(id, new));
+        let mut by_event = SortedGroups::default();
+        for ((id, harm), scenario) in in_key_order(losses) {
+            by_event.push((scenario, harm), redact(id, new));
         }
         for ((scenario, harm), primitives) in by_event {
             let after_own_failure = match (&primitives[..], scenario) {
@@ -191,13 +191,10 @@ impl Services {
     }
 
     fn add_owners(&mut self, cluster: &Cluster<'_>, new: &Project<'_>) {
-        let mut members: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        let mut members = SortedGroups::default();
         for primitive in cluster.primitives() {
             if let Some(resource) = cluster.resource(primitive.id()) {
-                members
-                    .entry(cluster.outermost(resource).id())
-                    .or_default()
-                    .push(primitive);
+                members.push(cluster.outermost(resource).id(), primitive);
             }
         }
         for (service, primitives) in members {
@@ -232,7 +229,7 @@ impl Services {
         }
 
         // A group can join resources that ran on different nodes.
-        let mut parts: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
+        let mut parts: HashMap<_, BTreeSet<_>> = HashMap::default();
         for (id, owner) in &self.owners {
             parts.entry(&owner.id).or_default().extend(service(id));
         }
@@ -292,7 +289,7 @@ impl Services {
 
     /// Lists primitives, and names a service instead if they are all of it: "`share` (5 resources) and `vip`".
     pub(crate) fn list<'i>(&self, primitives: impl IntoIterator<Item = &'i String>) -> String {
-        let mut members: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
+        let mut members: HashMap<_, BTreeSet<_>> = HashMap::default();
         let mut ids: Vec<_> = primitives.into_iter().collect();
         ids.retain(|id| members.entry(self.service_of(id)).or_default().insert(*id));
 

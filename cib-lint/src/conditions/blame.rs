@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use cib_model::Cluster;
 use cib_model::drill::{Drill, Event};
-use cib_model::internal::{ConditionKind, down_without_conditions};
+use cib_model::internal::{ConditionKind, down_without_conditions, sorted_unique};
 use foldhash::HashSet;
 
 use super::Condition;
@@ -30,8 +30,7 @@ impl<'b, 'v> Blame<'b, 'v> {
         events: &[Event<'v>],
         budget: usize,
     ) -> Self {
-        let kinds: BTreeSet<_> = conditions.iter().filter_map(Condition::kind).collect();
-        let kinds = Vec::from_iter(kinds);
+        let kinds = sorted_unique(conditions.iter().filter_map(Condition::kind));
         let separate = if kinds.len() > 1 { &kinds[..] } else { &[] };
         let affordable = budget / (1 + separate.len());
         if events.len() > affordable {

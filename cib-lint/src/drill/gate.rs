@@ -22,6 +22,21 @@ pub enum DrillGate {
     Harm,
 }
 
+/// The worst results of all events.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Totals {
+    pub(super) worst: Severity,
+    pub(super) is_unfenceable: bool,
+    pub(super) is_fencing_disabled: bool,
+}
+
+impl Totals {
+    /// Returns whether an event leaves a service down, or a lost node that cannot be fenced.
+    pub(super) fn has_failed_event(self) -> bool {
+        self.worst == Severity::Outage || self.is_unfenceable || self.is_fencing_disabled
+    }
+}
+
 impl DrillReport {
     /// Returns the answer of `cib-lint drill`, from which its exit status follows. With the default gate, an event can
     /// cause an outage although the drill passes; [`worst`](Self::worst) tells that.
@@ -31,11 +46,23 @@ impl DrillReport {
 
     /// Returns the worst result of any event.
     pub fn worst(&self) -> Severity {
-        if self.gaps().next().is_some() || !self.pending_outages().is_empty() {
-            return Severity::Outage;
+        self.totals().worst
+    }
+
+    /// Sums up the events. Each call compares all their placements.
+    pub(super) fn totals(&self) -> Totals {
+        let outcomes: Vec<_> = self.outcomes().collect();
+        let has = |kind| outcomes.iter().any(|outcome| outcome.has(kind));
+        let worst = if self.gaps().next().is_some() || !self.pending_outages().is_empty() {
+            Some(Severity::Outage)
+        } else {
+            outcomes.iter().map(EventOutcome::severity).min()
+        };
+        Totals {
+            worst: worst.unwrap_or(Severity::Unknown),
+            is_unfenceable: has(Kind::Unfenceable),
+            is_fencing_disabled: has(Kind::FencingDisabled),
         }
-        let severities = self.outcomes().map(|outcome| outcome.severity());
-        severities.min().unwrap_or(Severity::Unknown)
     }
 
     /// Returns the outcome, and for the gates of `--fail-on` the results that decide it.
@@ -47,7 +74,7 @@ impl DrillReport {
         };
         let fails = match gate {
             DrillGate::Placement => self.gaps().next().is_some(),
-            DrillGate::Events => self.has_failed_event(),
+            DrillGate::Events => self.totals().has_failed_event(),
             DrillGate::Outage | DrillGate::Harm => !verdict.failures.is_empty(),
         };
         let is_unknown = |outcome: EventOutcome<'_>| outcome.severity() == Severity::Unknown;
@@ -64,17 +91,6 @@ impl DrillReport {
             Outcome::Passed
         };
         (outcome, verdict)
-    }
-
-    /// Returns whether an event leaves a service down, or a lost node that cannot be fenced.
-    pub(super) fn has_failed_event(&self) -> bool {
-        self.worst() == Severity::Outage
-            || self.has(Kind::Unfenceable)
-            || self.has(Kind::FencingDisabled)
-    }
-
-    pub(super) fn has(&self, kind: Kind) -> bool {
-        self.outcomes().any(|outcome| outcome.has(kind))
     }
 
     /// Returns a node that the simulation fences, although the files do not show that this works.

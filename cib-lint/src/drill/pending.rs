@@ -1,7 +1,7 @@
 //! What is still wrong once a running cluster has done its pending actions.
 
 use cib_model::drill::HarmKind;
-use cib_model::internal::{Judgement, Shortfall};
+use cib_model::internal::{Judgement, Shortfall, StableSort as _};
 
 use super::build::Redactor;
 use super::effect::{Effect, Kind, Place, Severity};
@@ -109,7 +109,7 @@ impl DrillReport {
                 resource: "",
             }));
         }
-        outages.sort();
+        outages.stable_sort();
         outages.dedup();
         effects.extend(outages.into_iter().map(|(resource, kind)| Effect {
             kind: *kind,

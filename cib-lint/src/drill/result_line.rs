@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::DrillReport;
-use super::effect::{Kind, Severity};
+use super::effect::Severity;
 use super::sections::{blame, outages};
 use crate::report::outcome::Outcome;
 use crate::text::phrases::{name, short_list, with_other_cib};
@@ -26,25 +26,25 @@ pub(crate) fn summary_line(report: &DrillReport, outcome: Outcome) -> String {
 }
 
 fn describe_outcome(report: &DrillReport, outcome: Outcome, mut down: BTreeSet<String>) -> String {
-    let severity = report.worst();
+    let totals = report.totals();
+    let severity = totals.worst;
     down.extend(
         report
             .gaps()
             .chain(report.pending_outages())
             .map(str::to_owned),
     );
-    let is_unfenceable = report.has(Kind::Unfenceable);
     let fact = match severity {
         Severity::Outage if !down.is_empty() => &format!(
             "an outage of {}",
             short_list(&Vec::from_iter(down), MAX_RESOURCES)
         ),
-        Severity::Outage if is_unfenceable => "an outage, because a node cannot be fenced",
+        Severity::Outage if totals.is_unfenceable => "an outage, because a node cannot be fenced",
         Severity::Outage => "an outage",
-        Severity::Risk if is_unfenceable => {
+        Severity::Risk if totals.is_unfenceable => {
             "a node cannot be fenced, although it runs no service that must move"
         }
-        Severity::Risk if report.has(Kind::FencingDisabled) => {
+        Severity::Risk if totals.is_fencing_disabled => {
             "fencing is disabled, so a service can run twice"
         }
         Severity::Risk => "the cluster does not recover correctly",
@@ -57,7 +57,7 @@ fn describe_outcome(report: &DrillReport, outcome: Outcome, mut down: BTreeSet<S
     match (outcome, severity, report.unproven_fencing()) {
         (Outcome::Failed, ..) => format!("Failed: {fact}"),
         (Outcome::Incomplete, ..) => format!("Incomplete: {fact}"),
-        _ if report.has_failed_event() => format!("Not enforced: {fact}"),
+        _ if totals.has_failed_event() => format!("Not enforced: {fact}"),
         (_, Severity::Risk, _) => format!("At risk: {fact}"),
         _ if report.is_read_in_part => {
             format!("Not fully checked: {fact}; part of the input was not read")

@@ -1,6 +1,6 @@
 //! The fencing report as a graph of nodes, devices and endpoints, for the picture formats.
 
-use std::collections::BTreeMap;
+use foldhash::HashMap;
 
 use super::{Delay, Device, Endpoint, FencedNode, FencingReport, Kind, labels};
 
@@ -64,8 +64,8 @@ impl<'r> Graph<'r> {
             edges: Vec::new(),
         };
 
-        let mut devices = BTreeMap::new();
-        let mut endpoints = BTreeMap::new();
+        let mut devices = HashMap::default();
+        let mut endpoints = HashMap::default();
         for (node, fenced) in report.nodes.iter().enumerate() {
             for (way, devices_of_way) in fenced.ways.iter().map(|way| &way.devices).enumerate() {
                 for device in devices_of_way {
@@ -97,7 +97,7 @@ impl<'r> Graph<'r> {
         &mut self,
         device: &'r Device,
         node: &'r FencedNode,
-        endpoints: &mut BTreeMap<&'r Endpoint, usize>,
+        endpoints: &mut HashMap<&'r Endpoint, usize>,
     ) -> usize {
         let number = self.devices.len();
         let named = device.endpoint.as_ref().filter(|it| it.host.is_some());

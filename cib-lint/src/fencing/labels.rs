@@ -1,6 +1,9 @@
 //! Texts that all formats of the fencing report share.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
+
+use cib_model::internal::in_key_order;
+use foldhash::HashMap;
 
 use super::{
     Coverage, Delay, Device, Endpoint, Fault, FencedNode, FencingReport, Half, IdleDevice, Kind,
@@ -119,7 +122,7 @@ fn describe_conditions(report: &FencingReport) -> Option<String> {
 
 /// Returns one sentence for each condition, with its nodes. There is none if the [`summary`] says it all.
 pub(super) fn list_conditions(report: &FencingReport) -> Vec<String> {
-    let mut by_condition: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    let mut by_condition: HashMap<_, Vec<_>> = HashMap::default();
     for node in &report.nodes {
         if let Some(condition) = node.condition() {
             let nodes = by_condition.entry(condition).or_default();
@@ -130,7 +133,7 @@ pub(super) fn list_conditions(report: &FencingReport) -> Vec<String> {
     let fenced = report.tally().fenced;
     let is_in_summary = by_condition.len() == 1;
     let mut sentences = Vec::new();
-    for (condition, nodes) in by_condition {
+    for (condition, nodes) in in_key_order(by_condition) {
         if is_in_summary && nodes.len() == fenced {
             break;
         }

@@ -4,11 +4,10 @@
 //! each other.
 
 use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet};
 use std::iter::successors;
 
 use cib_model::Span;
-use cib_model::internal::Budget;
+use cib_model::internal::{Budget, StableSort as _, values_in_key_order};
 use cib_model::text::Edit;
 use cib_rules::internal::{CoreCheck, Impact, traits};
 use cib_rules::{Category, Rule, Severity};
@@ -44,7 +43,8 @@ impl<'f> Trials<'f> {
         let mut links = Causes::default();
         let mut by_rule: Vec<_> = self.found.iter().filter(|it| !it.is_empty()).collect();
         // If two findings each correct the other, the first is the cause.
-        by_rule.sort_by_cached_key(|own| Reverse(own.iter().map(Diagnostic::severity).max()));
+        by_rule
+            .stable_sort_by_cached_key(|own| Reverse(own.iter().map(Diagnostic::severity).max()));
 
         for own in &by_rule {
             let suspects = possible_causes(own);
@@ -165,7 +165,7 @@ impl<'f> Trials<'f> {
     /// Returns the enabled rules of the core checks that these findings fail.
     fn sibling_rules(&self, findings: &[FindingRef<'_>]) -> Vec<&'static Rule> {
         let failures = findings.iter().copied().filter_map(failure);
-        let checks: BTreeSet<_> = failures.map(|(check, ..)| Some(check)).collect();
+        let checks: HashSet<_> = failures.map(|(check, ..)| Some(check)).collect();
         let mut rules = self.original.linter.config.rules.clone();
         rules.retain(|rule| checks.contains(&traits(rule).core_check));
         rules
@@ -181,13 +181,13 @@ fn failure(found: FindingRef<'_>) -> Option<(CoreCheck, &str, &str)> {
 
 /// Returns the warnings and errors that have a correction. Findings with the same one need only one trial.
 fn possible_causes(found: &Diagnostics) -> Vec<FindingRef<'_>> {
-    let mut causes: BTreeMap<Span, FindingRef<'_>> = BTreeMap::new();
+    let mut causes: HashMap<Span, FindingRef<'_>> = HashMap::default();
     for finding in found.iter().filter(|it| it.severity() > Severity::Info) {
         if let Some(edit) = finding.correction().first() {
             causes.entry(edit.span).or_insert(finding);
         }
     }
-    causes.into_values().collect()
+    values_in_key_order(causes).collect()
 }
 
 fn record(links: &mut Causes, cause: FindingRef<'_>, resolved: &[FindingRef<'_>]) {

@@ -1,6 +1,6 @@
 //! Sorts the sources into clusters, lints each, and collects the findings by file.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use cib_model::SourceFile;
 use cib_model::input::{FileId, FileKind};
@@ -9,7 +9,7 @@ use cib_model::secrets::Secrets;
 use cib_rules::Rule;
 use cib_rules::finding::Finding;
 use cib_rules::internal::Classification;
-use foldhash::HashSet;
+use foldhash::{HashMap, HashSet};
 
 use super::Linter;
 use super::analysis::AnalysedFile;
@@ -145,7 +145,7 @@ impl Linter {
         };
         review.report.rules.clone_from(&self.config.rules);
 
-        let mut ids = BTreeMap::new();
+        let mut ids = HashMap::default();
         for &main_file in main_files.iter().collect::<BTreeSet<_>>() {
             ids.insert(main_file, ClusterId(review.clusters.len()));
             review.clusters.push(ClusterResult {

@@ -14,6 +14,7 @@ use std::collections::{BTreeMap, VecDeque};
 
 use cib_model::internal::has_arbitrary_id;
 pub(crate) use finding::{Content, Extent, Form, KnownFinding};
+use foldhash::HashMap;
 use objects::KnownObjects;
 pub(crate) use wording::Wording;
 
@@ -42,7 +43,7 @@ pub(crate) struct KnownFindings {
     /// `None` if the findings do not list their objects.
     objects: Option<KnownObjects>,
     /// The periods of the findings of each rule.
-    periods: BTreeMap<String, Vec<Period>>,
+    periods: HashMap<String, Vec<Period>>,
     gaps: FencingGaps,
 }
 

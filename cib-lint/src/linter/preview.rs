@@ -10,6 +10,7 @@ use std::collections::BTreeMap;
 
 use cib_model::SourceFile;
 use cib_model::input::FileKind;
+use cib_model::internal::StableSort as _;
 use cib_model::secrets::Secrets;
 use cib_rules::finding::{Finding, Help};
 use cib_rules::{Category, Safety};
@@ -194,7 +195,7 @@ impl Linter {
             .filter_map(|finding| Some((*finding, finding.proposal.as_deref()?)))
             .collect();
         // The rules take turns, the worst finding first, so that one rule cannot use up the budget.
-        proposals.sort_by_cached_key(|(finding, Proposal { document, turn, .. })| {
+        proposals.stable_sort_by_cached_key(|(finding, Proposal { document, turn, .. })| {
             (*document, turn.0, Reverse(finding.severity), turn.1)
         });
 

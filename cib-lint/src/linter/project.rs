@@ -170,7 +170,7 @@ impl<'l> Loader<'l> {
     /// Implements [`Project::load`]. `translate` converts the CIB to XML, unless it is XML.
     pub(crate) fn load<T>(
         &self,
-        translate: impl FnOnce(&SourceFile, &CrmContext) -> Option<Translation>,
+        translate: impl Fn(&SourceFile, &CrmContext) -> Option<Translation>,
         read: impl FnOnce(&Project<'_>) -> T,
     ) -> Result<T, LoadError> {
         let Self {
@@ -178,7 +178,7 @@ impl<'l> Loader<'l> {
         } = *self;
         let source = self.single_cib()?;
         let mut file = self.analysed.cloned().unwrap_or_else(|| {
-            AnalysedFile::with_translator(source, sources, config, |related| {
+            AnalysedFile::with_translator(source, sources, config, &|related| {
                 let versions = [source].into_iter().chain(self.others);
                 translate(source, &related.context(versions, config))
             })
@@ -187,7 +187,7 @@ impl<'l> Loader<'l> {
         if file.cib().is_none()
             && let Some(trimmed) = without_surrounding_text(source)
         {
-            file = AnalysedFile::with_translator(&trimmed, sources, config, |_| None);
+            file = AnalysedFile::with_translator(&trimmed, sources, config, &|_| None);
             is_trimmed = true;
         }
         let translation = file.translation();

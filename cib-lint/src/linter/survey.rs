@@ -1,15 +1,15 @@
 //! Collects information about a CIB besides its findings.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use cib_model::input::Companions;
-use cib_model::internal::{ReleaseOrigin, RollingUpgrade};
+use cib_model::internal::{ReleaseOrigin, RollingUpgrade, in_key_order};
 use cib_model::secrets::Secrets;
 use cib_model::text::{Language, SyntaxError, prose_list, quote_value};
 use cib_model::{Cluster, SourceFile, Span, Version};
 use cib_rules::internal::{Skip, ids};
 use cib_rules::{Area, Rule};
-use foldhash::HashSet;
+use foldhash::{HashMap, HashSet};
 
 use super::core_checks::verdict::NodeVerdict;
 use super::document::is_placeholder;
@@ -197,7 +197,7 @@ impl CibInfo {
 
     /// Records the rules that gave up, with one entry for each reason.
     pub(super) fn add_skips(&mut self, file: &str, skips: &[(&'static Rule, Skip)]) {
-        let mut by_reason: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
+        let mut by_reason: HashMap<_, BTreeSet<_>> = HashMap::default();
         for (rule, skip) in skips {
             // The reason can quote a value.
             log::debug!("{file}: the rule {} gave up", rule.id);
@@ -208,7 +208,7 @@ impl CibInfo {
                 .insert(rule.id);
         }
 
-        for ((reason, help, is_limit), rules) in by_reason {
+        for ((reason, help, is_limit), rules) in in_key_order(by_reason) {
             let mut entry = if rules.contains(ids::SCHEMA_UNKNOWN) {
                 NotChecked::new(
                     Cause::Rule,

@@ -1,6 +1,8 @@
 //! Multithreading within one configuration, used if it is huge or the only one.
 
 use std::sync::OnceLock;
+#[cfg(feature = "cli")]
+use std::sync::{Mutex, PoisonError};
 use std::thread;
 
 #[cfg(feature = "cli")]
@@ -69,30 +71,40 @@ pub(crate) fn map<T: Sync, R: Send, W: FnMut(&T) -> R>(
     items: &[T],
     worker: impl Fn() -> W + Sync,
 ) -> Vec<R> {
+    let map_batch = |batch: &[T]| batch.iter().map(worker()).collect::<Vec<R>>();
     #[cfg(feature = "cli")]
-    if let Some(results) = in_pool(threads.min(items.len()), || {
+    if threads > 1 && items.len() > 1 {
         // Several batches per thread, because some items take much longer than others.
-        let batches = items
-            .par_iter()
-            .with_max_len(items.len().div_ceil(threads * 8));
-        batches.map_init(&worker, |work, item| work(item)).collect()
-    }) {
-        return results;
+        let batches: Vec<_> = items.chunks(items.len().div_ceil(threads * 8)).collect();
+        let results: Vec<Mutex<Vec<R>>> = batches.iter().map(|_| Mutex::default()).collect();
+        let result = |at: usize| results[at].lock().unwrap_or_else(PoisonError::into_inner);
+        let work = |at| *result(at) = map_batch(batches[at]);
+        if run_in_pool(threads, batches.len(), &work) {
+            let mut all = Vec::with_capacity(items.len());
+            for at in 0..batches.len() {
+                all.append(&mut result(at));
+            }
+            return all;
+        }
     }
-    items.iter().map(worker()).collect()
+    map_batch(items)
 }
 
-/// Runs `work` in a temporary thread pool. Returns `None` if the caller should work sequentially instead.
+/// Calls `work` for each number below `count`, in a temporary thread pool. Returns false if the caller should work
+/// sequentially instead.
+///
+/// It is not generic, because each copy of rayon's machinery takes half a second to compile.
 #[cfg(feature = "cli")]
-fn in_pool<R: Send>(threads: usize, work: impl FnOnce() -> R + Send) -> Option<R> {
+fn run_in_pool(threads: usize, count: usize, work: &(dyn Fn(usize) + Sync)) -> bool {
     // A pool thread that waits for nested work would start on further clusters, and keep them all in memory.
-    if threads < 2 || rayon::current_thread_index().is_some() {
-        return None;
+    if rayon::current_thread_index().is_some() {
+        return false;
     }
-    let builder = ThreadPoolBuilder::new().num_threads(threads);
+    let run_all = || (0..count).into_par_iter().with_max_len(1).for_each(work);
+    let builder = ThreadPoolBuilder::new().num_threads(threads.min(count));
     builder
-        .build_scoped(ThreadBuilder::run, |pool| pool.install(work))
-        .ok()
+        .build_scoped(ThreadBuilder::run, |pool| pool.install(run_all))
+        .is_ok()
 }
 
 #[cfg(test)]

@@ -1,13 +1,13 @@
 //! The setting `whole-cluster`: the crm files of a folder are read as one configuration.
 
 use std::borrow::Cow;
-use std::collections::BTreeMap;
 use std::ffi::OsStr;
 use std::path::{self, Path, PathBuf};
 
 use cib_model::SourceFile;
 use cib_model::input::{OtherFormat, Translation};
-use cib_model::internal::{Play, StableSort as _};
+use cib_model::internal::{Play, SortedGroups, StableSort as _};
+use foldhash::HashMap;
 
 use super::Config;
 use crate::names;
@@ -52,24 +52,21 @@ pub(crate) fn joined<'s>(sources: &'s [SourceFile], config: &Config) -> Cow<'s, 
         return Cow::Borrowed(sources);
     }
 
-    let mut folders: BTreeMap<Option<PathBuf>, Vec<(usize, &SourceFile)>> = BTreeMap::new();
+    let mut folders = SortedGroups::default();
     for (index, source) in sources.iter().enumerate() {
         // The command skips a file without statements. Alone, it would count as a broken CIB.
         let is_blank = has_crm_extension(source.name()) && has_only_comments(source.content());
         if (is_crm(source) || is_blank) && Play::of(source).is_none() {
-            folders
-                .entry(folder(source))
-                .or_default()
-                .push((index, source));
+            folders.push(folder(source), (index, source));
         }
     }
 
-    let mut replaced = BTreeMap::new();
+    let mut replaced = HashMap::default();
     for files in folders.into_values() {
         let (parts, _) = partition_parts(files, |(_, source)| source.name());
         // Two sources with one name are not the files of a folder, and their findings could not be told apart.
         let mut names: Vec<_> = parts.iter().map(|(_, part)| file_name(part)).collect();
-        names.sort_unstable();
+        names.stable_sort();
         names.dedup();
         if parts.len() < 2 || names.len() < parts.len() {
             continue;

@@ -1,10 +1,10 @@
 //! Runs the checks: in parallel across endpoints, and with one login at a time for each.
 
-use std::collections::BTreeMap;
 use std::io::ErrorKind;
 use std::time::{Duration, Instant};
 
-use cib_model::internal::StableSort as _;
+use cib_model::internal::{SortedGroups, StableSort as _};
+use foldhash::HashMap;
 
 use super::check::Check;
 use super::command::{Command, Query, Reply};
@@ -46,12 +46,9 @@ pub(crate) fn run_within(
         environment: fencer::environment(),
     };
 
-    let mut by_endpoint: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    let mut by_endpoint = SortedGroups::default();
     for (at, check) in checks.iter().enumerate() {
-        by_endpoint
-            .entry(check.endpoint())
-            .or_default()
-            .push((at, check));
+        by_endpoint.push(check.endpoint(), (at, check));
     }
 
     let groups: Vec<_> = by_endpoint.into_values().collect();
@@ -97,7 +94,7 @@ struct Endpoint<'r> {
     runner: &'r Runner,
     replies: Vec<(Command, Reply)>,
     /// The logins that were refused or timed out. They are not repeated for other nodes.
-    failed_logins: BTreeMap<Login, Reply>,
+    failed_logins: HashMap<Login, Reply>,
 }
 
 impl<'r> Endpoint<'r> {
@@ -105,7 +102,7 @@ impl<'r> Endpoint<'r> {
         Self {
             runner,
             replies: Vec::new(),
-            failed_logins: BTreeMap::new(),
+            failed_logins: HashMap::default(),
         }
     }
 

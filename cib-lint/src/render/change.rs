@@ -5,8 +5,10 @@ mod headline;
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 
+use cib_model::internal::{StableSort as _, values_in_key_order};
 use cib_model::text::prose_list;
 use cib_rules::Severity;
+use foldhash::HashMap;
 
 use super::common::problems::{Problem, by_urgency, problems};
 use super::common::repository_path;
@@ -56,7 +58,7 @@ pub(crate) struct ChangeSummary<'r> {
 
 impl<'r> ChangeSummary<'r> {
     pub(crate) fn new(review: &'r Review, predictions: &'r Predictions, outcome: Outcome) -> Self {
-        let mut findings: BTreeMap<Option<ClusterId>, Vec<Problem<'_>>> = BTreeMap::new();
+        let mut findings: HashMap<Option<ClusterId>, Vec<Problem<'_>>> = HashMap::default();
         for problem in by_urgency(problems(&review.report)) {
             let clusters = problem.first.clusters();
             for id in clusters {
@@ -66,7 +68,7 @@ impl<'r> ChangeSummary<'r> {
                 findings.entry(None).or_default().push(problem);
             }
         }
-        let mut entries: BTreeMap<Option<ClusterId>, Vec<&NotChecked>> = BTreeMap::new();
+        let mut entries: HashMap<Option<ClusterId>, Vec<&NotChecked>> = HashMap::default();
         for entry in review.unreported() {
             if entry.cause.severity() > Severity::Info || is_gap(entry) {
                 entries.entry(entry.cluster).or_default().push(entry);
@@ -96,9 +98,9 @@ impl<'r> ChangeSummary<'r> {
             }
         }
 
-        let problems: Vec<_> = findings.into_values().flatten().collect();
-        let entries: Vec<_> = entries.into_values().flatten().collect();
-        sections.sort_by_cached_key(|section| section.news().0);
+        let problems: Vec<_> = values_in_key_order(findings).flatten().collect();
+        let entries: Vec<_> = values_in_key_order(entries).flatten().collect();
+        sections.stable_sort_by_cached_key(|section| section.news().0);
         Self {
             headline: headline::headline(review, outcome, &results, &sections, &problems, &entries),
             sections,

@@ -2,11 +2,11 @@
 //!
 //! <https://docs.gitlab.com/ci/testing/code_quality/#code-quality-report-format>
 
-use std::collections::BTreeMap;
 use std::io::{self, Write};
 use std::path::Path;
 
 use cib_rules::{Severity, Subject};
+use foldhash::HashMap;
 use serde::Serialize;
 
 use super::common::fingerprint::SubjectFingerprints;
@@ -48,7 +48,7 @@ fn level(severity: Severity) -> &'static str {
 pub fn gitlab_review(review: &Review, root: Option<&Path>, out: &mut dyn Write) -> io::Result<()> {
     let not_checked = fragments::skipped(review);
     let mut issues = Vec::new();
-    let mut subjects: BTreeMap<&str, SubjectFingerprints> = BTreeMap::new();
+    let mut subjects: HashMap<&str, SubjectFingerprints> = HashMap::default();
     for problem in problems(&review.report) {
         let name = problem.first.file_name;
         let finding = problem.first.finding;

@@ -13,6 +13,7 @@ use std::io::{self, Write};
 use cib_model::{SourceFile, Span};
 use cib_rules::{Rule, Severity};
 use fix::SarifFix;
+use foldhash::HashMap;
 use invocation::Invocation;
 use properties::RuleProperties;
 use serde::Serialize;
@@ -179,7 +180,7 @@ impl<'a> Run<'a> {
         let report = &review.report;
         let mut problems = causes(report).into_iter().peekable();
         let converted = ConvertedFiles::new(&report.files, sources);
-        let mut by_name = BTreeMap::new();
+        let mut by_name = HashMap::default();
         let mut results = Vec::new();
         for (at, file) in report.files.iter().enumerate() {
             if !file.has_findings() {

@@ -1,11 +1,11 @@
 //! The number of findings of each rule.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
 use std::io::{self, Write};
 
-use cib_model::internal::StableSort as _;
+use cib_model::internal::{StableSort as _, in_key_order};
 use cib_rules::Safety;
+use foldhash::HashMap;
 
 use super::common::result_line::result_line;
 use super::common::summary::suppressed_note;
@@ -29,7 +29,7 @@ pub(crate) fn statistics_review(review: &Review, out: &mut dyn Write) -> io::Res
 
 /// Writes a row for each rule and severity, the most frequent first. Writes nothing if there are no findings.
 pub(crate) fn statistics(review: &Review, out: &mut dyn Write) -> io::Result<()> {
-    let mut counts: BTreeMap<_, (usize, usize)> = BTreeMap::new();
+    let mut counts: HashMap<_, (usize, usize)> = HashMap::default();
     for finding in review.report.findings() {
         let key = (Reverse(finding.effective_severity), finding.rule.id);
         let (all, fixable) = counts.entry(key).or_default();
@@ -42,7 +42,7 @@ pub(crate) fn statistics(review: &Review, out: &mut dyn Write) -> io::Result<()>
         return Ok(());
     }
 
-    let mut rows: Vec<_> = counts.into_iter().collect();
+    let mut rows = in_key_order(counts);
     rows.stable_sort_by_key(|(_, (all, _))| Reverse(*all));
     writeln!(out, "COUNT  FIXABLE  SEVERITY  RULE")?;
 

@@ -1,14 +1,12 @@
 //! The effect of a suggestion on the running cluster, as data and as a phrase. The data is part of the JSON report.
 
-use std::collections::BTreeMap;
-
 use cib_model::Cluster;
 use cib_model::change::Impact;
 use cib_model::diff::{ActionKind, Change, Diff, Effects, Harm, Outage, PropertyKind};
-use cib_model::internal::{Phase, lost_failover, predictions};
+use cib_model::internal::{Phase, in_key_order, lost_failover, predictions};
 use cib_model::secrets::Secrets;
 use cib_model::text::{prose_list, quote_value, truncated_list};
-use foldhash::HashSet;
+use foldhash::{HashMap, HashSet};
 use serde::Serialize;
 
 /// The maximum number of names after one verb.
@@ -134,7 +132,7 @@ impl Effect {
             .collect();
         let unfenced: Vec<_> = effects.unfenced.iter().map(|it| it.node.clone()).collect();
 
-        let mut by_kind: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        let mut by_kind: HashMap<_, Vec<_>> = HashMap::default();
         for action in &actions {
             by_kind
                 .entry((action.kind, !action.is_outage))
@@ -148,10 +146,14 @@ impl Effect {
             &effects.pending_fencing,
             "",
         ));
-        clauses.extend(by_kind.iter().filter_map(|(key, ids)| match key {
-            (ActionKind::Stop, true) => clause("stops some instances of", ids, ""),
-            (kind, _) => clause(&format!("{}s", kind.name()), ids, ""),
-        }));
+        clauses.extend(
+            in_key_order(&by_kind)
+                .into_iter()
+                .filter_map(|(key, ids)| match key {
+                    (ActionKind::Stop, true) => clause("stops some instances of", ids, ""),
+                    (kind, _) => clause(&format!("{}s", kind.name()), ids, ""),
+                }),
+        );
         clauses.extend(clause("unfences", &unfenced, ""));
 
         let actions = actions.into_iter().map(|planned| ServiceAction {

@@ -1,6 +1,7 @@
 //! One file of a report, with its findings.
 
 use cib_model::SourceFile;
+use cib_model::internal::StableSort as _;
 use cib_model::secrets::Secrets;
 
 use super::finding::ReportedFinding;
@@ -73,7 +74,7 @@ impl FileReport {
     /// Restores the order after findings were added or moved. No report locates an ignored finding, so those keep the order
     /// of their rules.
     pub(crate) fn sort(&mut self) {
-        self.all_findings.sort_by_cached_key(|finding| {
+        self.all_findings.stable_sort_by_cached_key(|finding| {
             (finding.state != State::Ignored).then_some((finding.primary.span, finding.rule.id))
         });
     }

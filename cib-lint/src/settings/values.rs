@@ -1,12 +1,11 @@
 //! Parses the values that both the settings file and the command line have.
 
-use std::collections::HashMap;
-
 use cib_model::Version;
 use cib_model::facts::{self, Platform, Profile, Schema};
 use cib_model::text::{Language, suggest};
 use cib_model::value::Scalar as _;
 use cib_rules::Severity;
+use foldhash::HashMap;
 use glob::Pattern;
 use ignore::gitignore::GitignoreBuilder;
 
@@ -87,7 +86,7 @@ pub(super) fn pattern(text: &str) -> Result<Pattern, String> {
 
 /// Returns an error message if two of the profiles exclude each other.
 pub(crate) fn conflicting_profiles(profiles: &[&'static Profile]) -> Option<String> {
-    let mut by_layer: HashMap<&str, &'static Profile> = HashMap::new();
+    let mut by_layer: HashMap<&str, &'static Profile> = HashMap::default();
     profiles.iter().find_map(|profile| {
         let layer = profile.layer.name();
         let first = *by_layer.entry(layer).or_insert(profile);

@@ -2,6 +2,7 @@
 
 use cib_model::Cluster;
 use cib_model::cluster::{ClusterResource, ColocatedPair, OrderAction, OrderKind};
+use cib_model::internal::StableSort as _;
 use cib_model::value::{Role, Score};
 
 use super::units::Indexes;
@@ -105,7 +106,7 @@ pub(super) fn of(cluster: &Cluster<'_>, indexes: &Indexes) -> Vec<Link> {
         }
     }
 
-    links.sort();
+    links.stable_sort();
     links.dedup();
     links
 }

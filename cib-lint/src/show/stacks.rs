@@ -1,8 +1,10 @@
 //! Folds units that are alike, and sorts the others into stacks.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
+use std::hash::Hash;
 
-use cib_model::internal::StableSort as _;
+use cib_model::internal::{SortedGroups, StableSort as _};
+use foldhash::HashMap;
 
 use super::{Link, LinkKind, Stack, Unit};
 use crate::text::phrases::short_comma_list;
@@ -11,8 +13,8 @@ use crate::text::phrases::short_comma_list;
 const MAX_UNFOLDED: usize = 40;
 
 /// Returns for each key the index of the first equal one.
-fn classes<K: Ord>(keys: impl Iterator<Item = K>) -> Vec<usize> {
-    let mut first = BTreeMap::new();
+fn classes<K: Eq + Hash>(keys: impl Iterator<Item = K>) -> Vec<usize> {
+    let mut first = HashMap::default();
     keys.enumerate()
         .map(|(at, key)| *first.entry(key).or_insert(at))
         .collect()
@@ -57,9 +59,9 @@ pub(super) fn fold(units: &mut Vec<Unit>, links: &mut Vec<Link>) {
         class = refined;
     }
 
-    let mut folded: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    let mut folded = SortedGroups::default();
     for (at, unit) in units.iter().enumerate().filter(|(at, _)| class[*at] != *at) {
-        folded.entry(class[at]).or_default().push(unit.id.clone());
+        folded.push(class[at], unit.id.clone());
     }
 
     for (at, ids) in folded {

@@ -1,9 +1,8 @@
 //! Draws an overview: the resources in one column in start order, with orders on their left and colocations on their right.
 //! A column cannot overlap, and fits a printed page.
 
-use std::collections::BTreeMap;
-
-use cib_model::internal::StableSort as _;
+use cib_model::internal::{StableSort as _, in_key_order};
+use foldhash::HashMap;
 
 use super::{Link, LinkKind, Overview, Stack, Unit};
 use crate::picture::{Canvas, STYLE, TextStyle, to_i64};
@@ -33,7 +32,7 @@ type Text = (TextStyle, i64, String);
 struct Side<'s> {
     links: Vec<&'s Link>,
     /// The lane of each primary.
-    lanes: BTreeMap<usize, i64>,
+    lanes: HashMap<usize, i64>,
     label_width: i64,
 }
 
@@ -44,10 +43,10 @@ impl<'s> Side<'s> {
             .iter()
             .filter(|it| it.kind.is_order() == has_orders && it.primary != it.dependent)
             .collect();
-        links.sort();
+        links.stable_sort();
         links.dedup_by_key(|it| (it.dependent, it.primary, it.is_mandatory, it.label.clone()));
 
-        let mut spans = BTreeMap::new();
+        let mut spans = HashMap::default();
         for link in &links {
             let (first, last) = spans
                 .entry(link.primary)
@@ -55,10 +54,10 @@ impl<'s> Side<'s> {
             (*first, *last) = (link.dependent.min(*first), link.dependent.max(*last));
         }
 
-        let mut spans = Vec::from_iter(spans);
+        let mut spans = in_key_order(spans);
         spans.stable_sort_by_key(|(_, span)| *span);
         let mut ends = Vec::new();
-        let mut lanes = BTreeMap::new();
+        let mut lanes = HashMap::default();
         for (primary, (first, last)) in spans {
             let lane = ends
                 .iter()

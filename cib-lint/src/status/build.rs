@@ -252,7 +252,7 @@ impl Builder<'_, '_> {
             .iter()
             .map(|it| self.value(it.node))
             .collect();
-        fenced.sort();
+        fenced.stable_sort();
         Next {
             known: doubt.is_none(),
             reason: doubt.map(|it| self.message(it)),

@@ -113,7 +113,7 @@ impl<'v> Forecast<'v> {
     ) -> Vec<String> {
         let mut actions = actions.to_vec();
         let last_stops = self.stops_after_moves(&actions);
-        actions.sort_by_cached_key(|action| {
+        actions.stable_sort_by_cached_key(|action| {
             (
                 last_stops.contains(&(action.resource, action.from)),
                 self.order.rank(action.resource, action.kind),

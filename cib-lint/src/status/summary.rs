@@ -1,8 +1,10 @@
 //! The lists below the problems of a status report: why a resource runs where it does, and what Pacemaker does next.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
+use cib_model::internal::in_key_order;
 use cib_model::text::quote_value;
+use foldhash::HashMap;
 
 use super::causes::{Investigator, Subject};
 use super::diagnosis::Diagnosis;
@@ -38,7 +40,7 @@ pub(super) fn placement(investigator: &Investigator<'_, '_>, index: usize) -> Ve
 
 /// Describes the actions that have begun. The forecast treats a start or promotion among them as done.
 fn actions_in_progress(snapshot: &Snapshot<'_>) -> Vec<String> {
-    let mut resources = BTreeMap::<_, BTreeSet<_>>::new();
+    let mut resources = HashMap::<_, BTreeSet<_>>::default();
     for service in &snapshot.services {
         for instance in service.instances.iter().chain(&service.parts) {
             if let (Some(action), None) = (instance.pending, snapshot.lost_node_of(instance)) {
@@ -49,7 +51,7 @@ fn actions_in_progress(snapshot: &Snapshot<'_>) -> Vec<String> {
             }
         }
     }
-    resources
+    in_key_order(resources)
         .into_iter()
         .map(|(action, ids)| {
             format!(

@@ -5,6 +5,8 @@ use std::io;
 use std::os::unix::fs::{DirBuilderExt as _, MetadataExt as _, lchown};
 use std::path::{Path, PathBuf};
 
+use cib_model::internal::StableSort as _;
+
 use super::atomic_write::{self, Narrowed, Privacy, WriteError};
 
 /// The name of the folder.
@@ -98,6 +100,6 @@ fn backups_of(file: &Path, folder: &Path) -> io::Result<Vec<(u32, PathBuf)>> {
             backups.push((number, entry.path()));
         }
     }
-    backups.sort_unstable();
+    backups.stable_sort();
     Ok(backups)
 }

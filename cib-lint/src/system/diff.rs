@@ -4,8 +4,8 @@ mod sides;
 
 use anstyle::{AnsiColor, Style};
 use cib_model::SourceFile;
-use similar::udiff::UnifiedDiffHunk;
-use similar::{Change, TextDiff};
+use similar::DiffOp;
+use similar::algorithms::{Capture, Compact, Replace, myers};
 
 use crate::text::sanitize::plain;
 
@@ -38,33 +38,66 @@ fn without_color(before: &SourceFile, after: &SourceFile) -> String {
         return String::new();
     }
 
-    let diff = TextDiff::from_lines(before.text(), after.text());
-    let [old, new] = sides::masked(before, after, diff.ops());
-    let masked = |change: &Change<&str>| match (change.new_index(), change.old_index()) {
-        (Some(at), _) => new.get(at),
-        (None, Some(at)) => old.get(at),
-        (None, None) => None,
-    };
-    let shown = |hunk: UnifiedDiffHunk<'_, '_, '_, str>| {
-        let lines = hunk.iter_changes().map(|change| {
-            let line = masked(&change).map_or("", String::as_str);
-            let end = if change.missing_newline() {
-                "\n\\ No newline at end of file\n"
-            } else {
-                ""
-            };
-            format!("{}{line}{end}", change.tag())
-        });
-        format!("{}\n{}", hunk.header(), lines.collect::<String>())
-    };
-    let hunks: String = diff.unified_diff().iter_hunks().map(shown).collect();
-    if hunks.is_empty() {
-        return hunks;
-    }
+    let [was, is] = [before, after].map(|source| lines(source.text()));
+    let operations = operations(&was, &is);
+    let [old, new] = sides::masked(before, after, &operations);
 
-    let from = plain(before.name());
-    let to = plain(after.name());
-    format!("--- {from}\n+++ {to}\n{hunks}")
+    let mut text = format!(
+        "--- {}\n+++ {}\n",
+        plain(before.name()),
+        plain(after.name())
+    );
+    for hunk in similar::group_diff_ops(operations, 3) {
+        text += &header(&hunk);
+        for change in hunk.iter().flat_map(|it| it.iter_changes(&old, &new)) {
+            let line = match change.new_index() {
+                Some(at) => &new[at],
+                None => change.value_ref(),
+            };
+            text.extend([&change.tag().to_string(), line.as_str()]);
+            if !line.ends_with(['\n', '\r']) {
+                text += "\n\\ No newline at end of file\n";
+            }
+        }
+    }
+    text
+}
+
+/// Splits a text after each `\n`, and after each `\r` that stands alone.
+fn lines(text: &str) -> Vec<&str> {
+    let mut start = 0;
+    let mut lines = Vec::new();
+    for at in memchr::memchr2_iter(b'\n', b'\r', text.as_bytes()) {
+        if !text[at..].starts_with("\r\n") {
+            lines.push(&text[start..=at]);
+            start = at + 1;
+        }
+    }
+    lines.extend(Some(&text[start..]).filter(|rest| !rest.is_empty()));
+    lines
+}
+
+/// Names the algorithm directly: `similar::capture_diff` would compile all of them.
+fn operations(old: &[&str], new: &[&str]) -> Vec<DiffOp> {
+    let mut hook = Compact::new(Replace::new(Capture::new()), old, new);
+    let Ok(()) = myers::diff(&mut hook, old, 0..old.len(), new, 0..new.len());
+    hook.into_inner().into_inner().into_ops()
+}
+
+/// Returns a line such as `@@ -1,4 +1,5 @@`.
+fn header(hunk: &[DiffOp]) -> String {
+    let (Some(first), Some(last)) = (hunk.first(), hunk.last()) else {
+        return String::new();
+    };
+    let [old, new] = [DiffOp::old_range, DiffOp::new_range].map(|range| {
+        let start = range(first).start;
+        match range(last).end.saturating_sub(start) {
+            0 => format!("{start},0"),
+            1 => (start + 1).to_string(),
+            count => format!("{},{count}", start + 1),
+        }
+    });
+    format!("@@ -{old} +{new} @@\n")
 }
 
 fn colorize(at: usize, line: &str) -> String {
@@ -138,6 +171,14 @@ mod tests {
             let values = diff.matches("value=\"*").count();
             assert_eq!(values, diff.matches("value=").count(), "{diff}");
         }
+    }
+
+    #[test]
+    fn counts_lines_with_any_ending() {
+        let diff = unified("a\r\nb\rc\n", "a\r\nB\rc\n", false);
+        assert_eq!(diff, "--- f\n+++ f\n@@ -1,3 +1,3 @@\n a\r\n-b\r+B\r c\n");
+        let diff = unified("", "a\n", false);
+        assert_eq!(diff, "--- f\n+++ f\n@@ -0,0 +1 @@\n+a\n");
     }
 
     #[test]

@@ -1,12 +1,12 @@
 //! Copies the files of a git revision into a temporary folder.
 
-use std::collections::HashSet;
 use std::ffi::OsStr;
 use std::os::unix::fs::DirBuilderExt as _;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 use std::{env, fs, io};
 
+use foldhash::HashSet;
 use tempfile::TempDir;
 
 use crate::system::{privacy, process};

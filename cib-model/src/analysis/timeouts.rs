@@ -4,8 +4,6 @@ mod collect;
 mod failover;
 pub(crate) mod repair;
 
-use std::collections::BTreeMap;
-
 pub use failover::Failover;
 
 pub use failover::worst_failover;
@@ -13,6 +11,7 @@ pub use failover::worst_failover;
 use crate::cluster::Cluster;
 use crate::facts::{self, Inequality, Timer};
 use crate::input::{Companions, FileId, HostFiles};
+use crate::text::hash::HashMap;
 use crate::text::{Span, prose_list};
 use crate::value::Duration;
 
@@ -98,7 +97,7 @@ impl<'c> TimeoutChain<'c> {
     /// Like [`links`](Self::links), with further values for the longer sides.
     fn links_with(&self, further: &[TimerValue<'c>]) -> Vec<TimeoutLink<'c>> {
         // The largest value of each timer: of one resource, and under `None` of all.
-        let mut longest: BTreeMap<_, &TimerValue<'c>> = BTreeMap::new();
+        let mut longest: HashMap<_, &TimerValue<'c>> = HashMap::default();
         for value in &self.values {
             for resource in [None, value.resource] {
                 let known = longest.entry((value.timer, resource)).or_insert(value);

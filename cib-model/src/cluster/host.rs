@@ -9,6 +9,7 @@ use crate::facts::{self, FenceAgent};
 use crate::host::unit_name;
 use crate::input::HostFiles;
 use crate::text::Span;
+use crate::text::hash::HashMap;
 use crate::value::{Boolean, placeholder};
 
 /// A resource, and the span of the parameter or agent name by which it manages something.
@@ -19,7 +20,7 @@ pub type Manager<'v, 'c> = (&'v ResolvedPrimitive<'c>, Span);
 pub struct ManagedStorage<'v, 'c> {
     directories: BTreeMap<String, Manager<'v, 'c>>,
     devices: BTreeMap<String, Manager<'v, 'c>>,
-    groups: BTreeMap<&'c str, Manager<'v, 'c>>,
+    groups: HashMap<&'c str, Manager<'v, 'c>>,
 }
 
 /// A volume group that a resource activates.

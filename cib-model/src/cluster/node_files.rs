@@ -9,6 +9,7 @@ use crate::corosync::running::RunningVotes;
 use crate::corosync::votes::Votes;
 use crate::facts::Platform;
 use crate::input::Companions;
+use crate::text::sort::StableSort as _;
 
 /// The facts from outside the CIB, which an edited copy of the CIB must keep.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -49,7 +50,7 @@ pub fn with_votes_of<'c>(mut cluster: Cluster<'c>, conf: &CorosyncConf<'_>) -> C
 pub(super) fn distinct_votes(companions: &Companions<'_>) -> Vec<Votes> {
     let confs = companions.corosync.iter();
     let mut votes: Vec<_> = confs.filter_map(|conf| conf.votes()).collect();
-    votes.sort();
+    votes.stable_sort();
     votes.dedup();
     votes
 }

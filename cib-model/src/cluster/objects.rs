@@ -15,6 +15,7 @@ use crate::cib::gap::{hides_capacities, hides_node_attributes};
 use crate::cib::{Attr, AttributeSet, FencingLevel};
 use crate::text::Span;
 use crate::text::hash::HashMap;
+use crate::text::sort::StableSort as _;
 use crate::value::placeholder::HIDDEN;
 use crate::xml::Node;
 
@@ -472,7 +473,7 @@ fn describe_element(node: Node<'_, '_>) -> String {
         .filter(|it| is_reference || it.name != "id")
         .map(|it| format!("{}={}", it.name, it.value))
         .collect();
-    attributes.sort();
+    attributes.stable_sort();
     format!(
         "{} {}",
         node.tag().trim_start_matches("acl_"),

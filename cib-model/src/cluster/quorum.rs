@@ -16,6 +16,7 @@ use super::{Cluster, ClusterNode, NoQuorumPolicy, NodeKind};
 use crate::corosync::running::RunningVotes;
 use crate::corosync::votes::Votes;
 use crate::input::Companions;
+use crate::text::sort::StableSort as _;
 
 /// The votes of a cluster, matched with the nodes of the CIB.
 ///
@@ -88,7 +89,7 @@ impl<'v, 'c> Quorum<'v, 'c> {
 
         // The worst sorts last.
         // Among equals, `two_node` is the worse, because both halves of a split then fence.
-        tallies.sort_by_cached_key(|tally| (tally.quorum_losses(), tally.votes.two_node));
+        tallies.stable_sort_by_cached_key(|tally| (tally.quorum_losses(), tally.votes.two_node));
         let is_assumed = tallies.is_empty();
         let has_diskless_sbd = has_diskless_sbd(cluster);
         let worst = tallies.pop().unwrap_or_else(|| {

@@ -1,10 +1,10 @@
 //! Parses `corosync.conf` into sections and entries, following `exec/coroparse.c` of corosync 3.
 
-use std::collections::HashMap;
 use std::ops::Range;
 use std::sync::OnceLock;
 
 use super::{CorosyncConf, Entry, Problem, ProblemKind, Section, SectionId};
+use crate::text::hash::HashMap;
 use crate::text::sort::StableSort as _;
 use crate::text::{Encoding, SourceFile, Span};
 use crate::value::placeholder::{is_marker, is_omission, is_unknown};
@@ -108,7 +108,7 @@ impl<'c> Parser<'c> {
                 source,
                 sections: vec![root],
                 entries: Vec::new(),
-                last: HashMap::new(),
+                last: HashMap::default(),
                 problems: Vec::new(),
                 cluster_release: OnceLock::new(),
                 is_excerpt: false,

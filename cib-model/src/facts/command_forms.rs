@@ -124,24 +124,14 @@ impl ToolReleases {
             .filter_map(move |(form, [pattern, unless])| {
                 let is_rejected = form.removed.is_some_and(|it| it <= oldest)
                     || form.added.is_some_and(|it| it > newest);
-                if form.program != program
-                    || !is_rejected
-                    || unless.as_ref().is_some_and(|it| it.is_match(command))
-                {
+                if form.program != program || !is_rejected {
                     return None;
                 }
 
-                Some((
-                    form,
-                    pattern
-                        .as_ref()?
-                        .captures(command)?
-                        .iter()
-                        .skip(1)
-                        .flatten()
-                        .next()?
-                        .range(),
-                ))
+                let groups = pattern.as_ref()?.captures(command)?;
+                let word = groups.iter().skip(1).flatten().next()?;
+                let is_excepted = unless.as_ref().is_some_and(|it| it.is_match(command));
+                (!is_excepted).then(|| (form, word.range()))
             })
     }
 }

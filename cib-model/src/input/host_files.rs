@@ -1,6 +1,5 @@
 //! The files of a cluster's nodes, combined as each node reads them.
 
-use std::collections::BTreeMap;
 use std::ops::Deref;
 
 use super::companions::{FileId, InFile};
@@ -11,7 +10,8 @@ use crate::host::{
     UnitSetting, UnitState, UnitTimeout, template_of,
 };
 use crate::libvirt::domain::GuestDisks;
-use crate::text::sort::StableSort as _;
+use crate::text::hash::HashMap;
+use crate::text::sort::{StableSort as _, in_key_order};
 use crate::text::{SourceFile, Span, SyntaxError, limits};
 use crate::value::placeholder::{self, has_control_tags};
 
@@ -204,7 +204,7 @@ impl<'c> HostFiles<'c> {
     }
 
     fn add_units(&mut self, files: Vec<OnHost<'c, UnitFile<'c>>>) {
-        let mut units: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        let mut units: HashMap<_, Vec<_>> = HashMap::default();
         for file in files {
             match file.unit() {
                 Some(name) => units.entry((name, file.host)).or_default().push(file),
@@ -212,7 +212,7 @@ impl<'c> HostFiles<'c> {
             }
         }
 
-        for ((name, host), own) in &units {
+        for ((name, host), own) in in_key_order(&units) {
             let template = template_of(name).and_then(|it| units.get(&(it, *host)));
             let mut files: Vec<_> = own
                 .iter()

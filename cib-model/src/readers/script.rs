@@ -34,7 +34,7 @@ mod tests;
 mod unfollowed;
 
 use std::borrow::Cow;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use conditions::InitialJumps;
 use files::Files;
@@ -55,6 +55,7 @@ use super::store::refusal::{self, Outcome, refuse};
 use crate::cib::Parsed;
 use crate::facts;
 use crate::facts::command_forms::ToolReleases;
+use crate::text::hash::HashMap;
 use crate::text::sort::StableSort as _;
 use crate::text::{Language, SourceFile, Span, SyntaxError};
 
@@ -132,7 +133,7 @@ pub(super) fn apply(
         remote_host: None,
         copy: None,
         exported_copy: None,
-        tests: BTreeMap::new(),
+        tests: HashMap::default(),
     };
     if configuration.is_none() {
         let span = statements.first().map_or(Span::new(0, 0), |it| it.span);
@@ -205,7 +206,7 @@ struct Run<'l> {
     /// The copy that `export CIB_shadow=NAME` has selected.
     exported_copy: Option<SpannedText>,
     /// Whether the tests with these numbers have succeeded.
-    tests: BTreeMap<usize, bool>,
+    tests: HashMap<usize, bool>,
     /// Whether the current command may not run.
     is_conditional: bool,
     /// The node on which the current command runs, if that is known.

@@ -154,7 +154,7 @@ fn repeated_element_spans(violations: &[Violation<'_>]) -> Vec<Span> {
         .filter(|violation| matches!(violation.problem, Problem::RepeatedElement { .. }))
         .map(|copy| copy.element)
         .collect();
-    copies.sort_unstable();
+    copies.stable_sort();
     let mut end = 0;
     copies.retain(|copy| {
         let is_outer = copy.end() > end;

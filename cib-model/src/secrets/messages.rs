@@ -7,12 +7,13 @@
 
 use std::borrow::Cow;
 use std::cell::OnceCell;
-use std::collections::{BTreeSet, HashMap, HashSet};
+use std::collections::BTreeSet;
 use std::ops::{Bound, Range};
 
 use super::{secrets_in_any_text, tag, uri};
 use crate::facts;
 use crate::host::HostFileKind;
+use crate::text::hash::{HashMap, HashSet};
 use crate::text::quote::escape_unprintable;
 use crate::text::{SourceFile, is_printable};
 

@@ -135,6 +135,8 @@ impl Compression {
     /// # Ok::<(), std::io::Error>(())
     /// ```
     pub fn reader<'r>(self, packed: impl Read + 'r) -> Box<dyn Read + 'r> {
+        // Boxed, so that each decoder is compiled only once.
+        let packed: Box<dyn Read + 'r> = Box::new(packed);
         match self {
             Self::Bzip2 => Box::new(MultiStreamReader::<_, BzDecoder<_>>::new(BufReader::new(
                 packed,

@@ -21,7 +21,11 @@ pub fn comma_list(items: impl IntoIterator<Item = impl Display>) -> String {
 /// assert_eq!(prose_list([""; 0], "and"), "");
 /// ```
 pub fn prose_list(items: impl IntoIterator<Item = impl Display>, conjunction: &str) -> String {
-    match &strings(items)[..] {
+    join_with_conjunction(&strings(items), conjunction)
+}
+
+fn join_with_conjunction(items: &[String], conjunction: &str) -> String {
+    match items {
         [first @ .., last] if !first.is_empty() => {
             format!("{} {conjunction} {last}", first.join(", "))
         }

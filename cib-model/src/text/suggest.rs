@@ -1,5 +1,7 @@
 //! Suggests the closest known word for a misspelled one.
 
+use crate::text::sort::StableSort as _;
+
 /// The maximum edit distance that still counts as a typo, for long words.
 const MAX_TYPOS: usize = 3;
 
@@ -10,7 +12,11 @@ const MAX_TYPOS: usize = 3;
 /// assert_eq!(cib_model::text::suggest("intervall", ["id", "interval"].into_iter()), Some("interval"));
 /// assert_eq!(cib_model::text::suggest("colour", ["id", "interval"].into_iter()), None);
 /// ```
-pub fn suggest<'c>(word: &str, candidates: impl Iterator<Item = &'c str>) -> Option<&'c str> {
+pub fn suggest<'c>(word: &str, mut candidates: impl Iterator<Item = &'c str>) -> Option<&'c str> {
+    closest_word(word, &mut candidates)
+}
+
+fn closest_word<'c>(word: &str, candidates: &mut dyn Iterator<Item = &'c str>) -> Option<&'c str> {
     /// Longer than any known name. Skipping longer words keeps huge values from being slow.
     const MAX_WORD_LENGTH: usize = 64;
     if word.len() > MAX_WORD_LENGTH {
@@ -36,7 +42,14 @@ pub fn suggest<'c>(word: &str, candidates: impl Iterator<Item = &'c str>) -> Opt
 /// assert_eq!(suggest_name("nodee2", ["node1", "node2"].into_iter()), Some("node2"));
 /// assert_eq!(suggest_name("node4", ["node1", "node2"].into_iter()), None);
 /// ```
-pub fn suggest_name<'c>(name: &str, candidates: impl Iterator<Item = &'c str>) -> Option<&'c str> {
+pub fn suggest_name<'c>(
+    name: &str,
+    mut candidates: impl Iterator<Item = &'c str>,
+) -> Option<&'c str> {
+    closest_name(name, &mut candidates)
+}
+
+fn closest_name<'c>(name: &str, candidates: &mut dyn Iterator<Item = &'c str>) -> Option<&'c str> {
     let name = name.to_lowercase();
     let mut close: Vec<_> = candidates
         .filter_map(|candidate| {
@@ -45,7 +58,7 @@ pub fn suggest_name<'c>(name: &str, candidates: impl Iterator<Item = &'c str>) -
             Some((bounded_edit_distance(MAX_TYPOS, &name, &lower)?, candidate))
         })
         .collect();
-    close.sort_unstable();
+    close.stable_sort();
     close.dedup();
     match close[..] {
         [(best, _), (second, _), ..] if best == second => None,

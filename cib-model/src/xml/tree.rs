@@ -3,11 +3,11 @@
 //! roxmltree's tree is five times as large as the text. These lists are about as large as the text, and the typed model
 //! reuses the memory that is freed when roxmltree's tree is dropped.
 
-use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::{Arc, OnceLock};
 
 use super::{XML_WHITESPACE, is_blank};
+use crate::text::hash::HashMap;
 use crate::text::{SourceFile, Span};
 
 /// A parsed, well-formed XML document.
@@ -26,9 +26,9 @@ pub(super) struct Tree {
     /// The name span and value span of each attribute.
     pub(super) attributes: Vec<(Span, Span)>,
     /// The unescaped content of text nodes and of attribute values with escapes, keyed by start offset.
-    pub(super) values: BTreeMap<u32, String>,
+    pub(super) values: HashMap<u32, String>,
     /// The namespace URIs of elements, keyed by the element's start offset.
-    pub(super) namespaces: BTreeMap<u32, Arc<str>>,
+    pub(super) namespaces: HashMap<u32, Arc<str>>,
     passed_validation: OnceLock<u64>,
 }
 
@@ -63,7 +63,7 @@ impl Tree {
         tree.entries.reserve_exact(count(b'<'));
         tree.attributes.reserve_exact(count(b'='));
         // Share each namespace URI: one long URI may apply to every element.
-        let mut uris: BTreeMap<*const u8, Arc<str>> = BTreeMap::new();
+        let mut uris: HashMap<*const u8, Arc<str>> = HashMap::default();
 
         // The stack of open elements, each with its entry index.
         let mut open = Vec::new();

@@ -3,13 +3,11 @@
 //! If several profiles have a recommendation for the same setting, only one applies: the platform takes precedence over the
 //! workload, and the workload over the fencing method.
 
-use std::collections::BTreeMap;
-
 use cib_model::change::{Change, ChangeTarget};
 use cib_model::cib::Setting;
 use cib_model::cluster::{ClusterResource, SapRole};
 use cib_model::facts::{self, Advice, AdvisedConstraint, Given, Layer, Topic};
-use cib_model::internal::StableSort as _;
+use cib_model::internal::{StableSort as _, values_in_key_order};
 use cib_model::resolved::Expectation;
 use cib_model::text::quote_value;
 use cib_model::{Cluster, Span};
@@ -64,7 +62,7 @@ impl<'c> Recommendations<'c> {
     /// kept.
     pub(crate) fn for_topic(&self, topic: Topic) -> Vec<Recommendation<Advice>> {
         let rows = facts::advice().iter().filter(|row| row.topic == topic);
-        let mut best: BTreeMap<_, (_, usize, Recommendation<Advice>)> = BTreeMap::new();
+        let mut best: HashMap<_, (_, usize, Recommendation<Advice>)> = HashMap::default();
         for (at, row) in rows.enumerate() {
             let Some((rank, profile)) = self.precedence(&row.given) else {
                 continue;
@@ -99,7 +97,7 @@ impl<'c> Recommendations<'c> {
             }
         }
 
-        let mut best: Vec<_> = best.into_values().collect();
+        let mut best: Vec<_> = values_in_key_order(best).collect();
         best.stable_sort_by_key(|(_, at, _)| *at);
         best.into_iter().map(|(_, _, row)| row).collect()
     }

@@ -1,7 +1,5 @@
 //! The one advice for a timeout that is too short: a value that satisfies the whole chain and the profiles, and what to raise first.
 
-use std::collections::BTreeMap;
-
 use cib_model::Cluster;
 use cib_model::analysis::{self, TimeoutChain, TimerOrigin, TimerValue};
 use cib_model::change::{Change, ChangeTarget};
@@ -11,6 +9,7 @@ use cib_model::facts::{self, Timer, Topic};
 use cib_model::internal::{TimeoutRepair, effective_option_name, has_diskless_sbd};
 use cib_model::text::{prose_list, quote_value, truncated_list};
 use cib_model::value::{Duration, Scalar as _, Timeout};
+use foldhash::HashMap;
 
 use crate::context::Context;
 use crate::finding::Finding;
@@ -30,7 +29,7 @@ pub(crate) struct TimeoutAdvice<'c> {
     cluster: &'c Cluster<'c>,
     pub(crate) chain: TimeoutChain<'c>,
     /// The values that the profiles recommend, by the names of the chain.
-    minimums: BTreeMap<String, Duration>,
+    minimums: HashMap<String, Duration>,
     repair: TimeoutRepair<'c>,
     /// The lowest limit that leaves each device its usual time, even in a release that counts the delay against it.
     pub(crate) usual_limit: Duration,
@@ -336,8 +335,8 @@ pub(crate) fn chain_name(cluster: &Cluster<'_>, recommended: &'static str) -> Op
     Some(quote_value(name))
 }
 
-fn recommended_timeouts(cx: &Context<'_>) -> BTreeMap<String, Duration> {
-    let mut timeouts = BTreeMap::new();
+fn recommended_timeouts(cx: &Context<'_>) -> HashMap<String, Duration> {
+    let mut timeouts = HashMap::default();
     let Some(recommendations) = Recommendations::new(cx) else {
         return timeouts;
     };

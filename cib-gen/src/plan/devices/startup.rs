@@ -3,7 +3,7 @@
 use cib_model::Cluster;
 use cib_model::cib::Setting;
 use cib_model::cluster::{ClusterNode, FenceDevice};
-use cib_model::internal::{Management, management};
+use cib_model::internal::{Management, StableSort as _, management};
 use cib_model::value::{Boolean, DateTime, Role, Scalar as _};
 
 use crate::diagnostic::note::Note;
@@ -125,7 +125,7 @@ fn unavailable_nodes(
         names.push(node.name.to_string());
     }
 
-    modes.sort_unstable();
+    modes.stable_sort();
     modes.dedup();
     let verb = if names.len() == 1 { "is" } else { "are" };
     let nodes = abbreviated_list(&names);

@@ -1,11 +1,10 @@
 //! Finds the targets of existing devices that may have the domain of another node, and keeps a merge from hiding them.
 
-use std::collections::HashMap;
-
 use cib_model::Cluster;
 use cib_model::cluster::FenceDevice;
 use cib_model::internal::other_banned_node;
 use cib_rules::internal::{Doubt, DoubtKind, TargetEvidence, node_of_copy};
+use foldhash::HashMap;
 
 use super::targets::{libvirt_devices, targets_of};
 use crate::diagnostic::error::{Error, Input, Problem};
@@ -105,7 +104,7 @@ pub(crate) type CrossedDevices = HashMap<String, String>;
 /// Returns the devices whose host lists the specification shows to be crossed. They keep their domains, delays and bans,
 /// and exchange their lists.
 pub(in crate::plan) fn crossed_devices(spec: &Spec, cluster: &Cluster<'_>) -> CrossedDevices {
-    let mut crossed = HashMap::new();
+    let mut crossed = HashMap::default();
     let mut listed = Vec::new();
     for DoubtfulTarget {
         device,

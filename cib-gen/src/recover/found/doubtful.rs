@@ -1,9 +1,8 @@
 //! Puts placeholders into a draft where a device may pair a node with the domain of another one.
 
-use std::collections::HashMap;
-
 use cib_model::Cluster;
 use cib_rules::internal::{Doubt, DoubtKind};
+use foldhash::HashMap;
 
 use crate::diagnostic::message::{Kind, Message};
 use crate::plan::Target;
@@ -53,7 +52,7 @@ pub(super) fn withhold_copied_domains(
     hypervisor: &Hypervisor,
     spec: &Spec,
 ) -> Vec<Message> {
-    let mut owners = HashMap::new();
+    let mut owners = HashMap::default();
     for guest in &spec.guests {
         if same_hypervisor(&spec.hypervisor_of(guest).uri, &hypervisor.uri) {
             owners.insert(guest.domain.clone(), guest.node.clone());

@@ -2,6 +2,7 @@
 
 use cib_model::Cluster;
 use cib_model::cluster::{FenceDevice, WATCHDOG};
+use cib_model::internal::StableSort as _;
 use cib_model::secrets::has_secret;
 
 use super::time::recover_monitor;
@@ -96,7 +97,7 @@ fn second_level_from_device(
         parameters.push((setting.name.to_owned(), setting.value.as_str().to_owned()));
     }
 
-    parameters.sort();
+    parameters.stable_sort();
     let plug = cluster.plugs(device).into_iter().next();
     let plug = plug.map(|plug| plug.name.to_owned());
     SecondLevel::new(device.agent(), parameters, plug, recover_monitor(device))

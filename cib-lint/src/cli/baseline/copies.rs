@@ -1,9 +1,8 @@
 //! Compares the files that were skipped as copies, on both sides of a change.
 
-use std::collections::HashSet;
-
 use cib_model::SourceFile;
 use cib_model::text::shell_word;
+use foldhash::HashSet;
 
 use crate::cli::input::{InputFile, Inputs, SkippedCopy};
 use crate::linter::pairing::normalized;
@@ -78,7 +77,7 @@ pub(super) fn record(
 pub(super) fn restore(old: &mut Inputs, checked: impl Iterator<Item = String>) {
     let checked: HashSet<_> = checked.map(|name| normalized(&name)).collect();
     let is_checked = |name: &str| checked.contains(&normalized(name));
-    let mut replaced = HashSet::new();
+    let mut replaced = HashSet::default();
     let is_wanted =
         |copy: &mut SkippedCopy| copy.original.is_equal && is_checked(copy.file.source.name());
 

@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use cib_model::SourceFile;
+use cib_model::internal::StableSort as _;
 
 use crate::cli::settings::scope::SettingsScope;
 use crate::cli::settings::{self, NAME};
@@ -52,7 +53,7 @@ pub(super) fn in_folder(old_file: &Path, scope: &SettingsScope) -> Option<Paths>
 /// Returns a caution for each pair whose new settings are weaker. What several files inherit is named once.
 pub(super) fn cautions(mut pairs: Vec<Paths>) -> Vec<NotChecked> {
     // The outer files come first, because the others inherit from them.
-    pairs.sort_by_cached_key(|pair| {
+    pairs.stable_sort_by_cached_key(|pair| {
         (
             pair[1].as_ref().map(|new| new.components().count()),
             pair.clone(),

@@ -1,9 +1,10 @@
 //! Records how much of each file a run has checked.
 
-use std::collections::{BTreeSet, HashSet};
+use std::collections::BTreeSet;
 
 use cib_model::text::truncated_list;
 use cib_rules::reading;
+use foldhash::HashSet;
 
 use crate::cli::input::plays::file_names;
 use crate::cli::input::{Input, InputFile, Inputs};

@@ -1,6 +1,5 @@
 //! Groups the input files into clusters.
 
-use std::collections::{HashMap, HashSet};
 use std::path::{Path, PathBuf};
 
 use cib_model::SourceFile;
@@ -8,6 +7,7 @@ use cib_model::cluster::FencingHistory;
 use cib_model::host::HostFileKind;
 use cib_model::input::{FileKind, Translation};
 use cib_model::internal::{Play, may_be_playbook, renamed};
+use foldhash::{HashMap, HashSet};
 
 use super::archive::Archive;
 use super::copies::SkippedCopy;
@@ -185,7 +185,7 @@ fn add_plays(plays: plays::Plays, item: fn(InputFile) -> InputItem, parts: &mut 
 
 /// Removes the files that are checked as part of a playbook or role, and the plays that several paths have led to.
 fn remove_files_of_plays(parts: &mut Vec<InputItem>) {
-    let mut names = HashSet::new();
+    let mut names = HashSet::default();
     for part in &*parts {
         if let InputItem::File(file) | InputItem::Document(file) = part
             && let Some(play) = Play::of_ansible(&file.source)
@@ -193,7 +193,7 @@ fn remove_files_of_plays(parts: &mut Vec<InputItem>) {
             names.extend(play.checked_files().cloned());
         }
     }
-    let mut seen = HashSet::new();
+    let mut seen = HashSet::default();
     parts.retain(|part| match part {
         InputItem::File(file) | InputItem::Document(file) => match file.play() {
             Some(play) => seen.insert((file.source.name().to_owned(), play.inventory.clone())),
@@ -356,7 +356,7 @@ fn group_into_clusters(parts: Vec<InputItem>, limit_gib: u64, extent: Extent) ->
     let named_cibs = parts.iter().filter(|part| part.has_cib()).count();
 
     let mut of_files = None;
-    let mut of_archives = HashMap::new();
+    let mut of_archives = HashMap::default();
     for part in parts {
         let is_apart = named_cibs > 1 && part.has_cib();
         match part {

@@ -1,12 +1,12 @@
 //! Selects the files of a folder to lint.
 
-use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
 use cib_model::SourceFile;
 use cib_model::input::FileKind;
 use cib_model::text::limits;
+use foldhash::HashSet;
 
 use super::archive::Archive;
 use super::copies::{self, Copies, SkippedCopy};

@@ -1,9 +1,9 @@
 //! The settings that decide which files are read: `exclude` and `whole-cluster`.
 
 use std::cell::RefCell;
-use std::collections::HashMap;
 use std::path::{Path, PathBuf};
 
+use foldhash::HashMap;
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
 
 use crate::cli::args::LintArgs;

@@ -1,6 +1,5 @@
 //! Keeps `--output` from overwriting an input, whether or not that input could be read, or any other configuration or archive.
 
-use std::collections::BTreeSet;
 use std::fs::File;
 use std::path::{Path, PathBuf};
 
@@ -8,6 +7,7 @@ use cib_model::SourceFile;
 use cib_model::input::{FileKind, SourceError, Translation, read_limited};
 use cib_model::internal::without_surrounding_text;
 use cib_model::text::limits;
+use foldhash::HashSet;
 
 use super::OutputError;
 use crate::cli::args::{LintArgs, SettingsArgs};
@@ -50,7 +50,7 @@ pub(in crate::cli) fn check_read_files<F>(
 
 /// Fails if one report would overwrite another.
 pub(in crate::cli) fn check_distinct<F>(reports: &[(F, PathBuf)]) -> Result<(), OutputError> {
-    let mut seen = BTreeSet::new();
+    let mut seen = HashSet::default();
     for (_, path) in reports {
         // A stream such as `/dev/stdout` takes any number of reports.
         if OutputStream::named(path).is_none() && !seen.insert(std::path::absolute(path).ok()) {

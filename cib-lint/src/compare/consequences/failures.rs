@@ -1,6 +1,5 @@
 //! Describes the failures that have another outcome after a change.
 
-use std::collections::BTreeMap;
 use std::slice;
 
 use cib_model::Cluster;
@@ -152,7 +151,7 @@ fn kind(event: &EventChange, events: &[EventChange]) -> Kind {
 /// Returns the outcomes of each line. Failures of single resources with the same outcome share one.
 fn join_resource_failures<'o, 'e>(outcomes: &'o [Outcome<'e>]) -> Vec<Vec<&'o Outcome<'e>>> {
     let mut lines: Vec<Vec<_>> = Vec::new();
-    let mut by_outcome = BTreeMap::new();
+    let mut by_outcome = HashMap::default();
     for outcome in outcomes {
         let EventChange {
             harm, otherwise, ..

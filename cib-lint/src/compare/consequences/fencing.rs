@@ -1,8 +1,8 @@
 //! Compares the fencing of each node before and after a change.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-use cib_model::internal::cannot_join;
+use cib_model::internal::{SortedGroups, cannot_join};
 use cib_model::text::{quote_value, truncated_list};
 use cib_model::{Cluster, facts};
 use cib_rules::internal::absent_node_advice;
@@ -16,14 +16,14 @@ use crate::text::phrases::short_list;
 
 /// Describes the nodes whose fencing is worse. Those with the same fate share a line.
 pub(super) fn worse_nodes(nodes: &[WorseNode<'_>]) -> Vec<Consequence> {
-    let mut groups: BTreeMap<_, Vec<&NodeVerdict>> = BTreeMap::new();
+    let mut groups = SortedGroups::default();
     for node in nodes {
         let (kind, predicate) = match node.decline {
             Decline::Broken if node.old.is_some() => (Kind::FencingLost, "can no longer be fenced"),
             Decline::LastDeviceLost => (Kind::FencingLost, node.decline.predicate()),
             Decline::Broken | Decline::Disputed => (Kind::NodeAtRisk, node.decline.predicate()),
         };
-        groups.entry((kind, predicate)).or_default().push(node.new);
+        groups.push((kind, predicate), node.new);
     }
 
     let describe = |((kind, predicate), verdicts): (_, Vec<&NodeVerdict>)| {

@@ -1,12 +1,12 @@
 //! Describes the harm that a change does without any failure: outages, lost management, and risks to replicated data.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use cib_model::Cluster;
 use cib_model::diff::{ActionKind, ChangeKind, Diff, DiffOptions, Effects, Harm};
 use cib_model::internal::{
-    Phase, doubtful_drbd_score, is_drbd_constraint, manual_stops, predictions,
+    Phase, SortedGroups, doubtful_drbd_score, in_key_order, is_drbd_constraint, manual_stops,
+    predictions,
 };
+use foldhash::{HashMap, HashSet};
 
 use super::{Consequence, Kind, MAX_NAMES};
 use crate::linter::project::Project;
@@ -58,9 +58,9 @@ fn outages(diff: &Diff, is_requested: bool) -> Vec<Consequence> {
     };
 
     let mut lines = Vec::new();
-    let mut seen = BTreeSet::new();
+    let mut seen = HashSet::default();
     for prediction in predictions(diff) {
-        let mut by_harm: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        let mut by_harm = SortedGroups::default();
         for outage in prediction
             .effects
             .iter()
@@ -69,10 +69,7 @@ fn outages(diff: &Diff, is_requested: bool) -> Vec<Consequence> {
             if outage.is_requested == is_requested
                 && seen.insert((&outage.resource, kind(&outage.harm)))
             {
-                by_harm
-                    .entry(&outage.harm)
-                    .or_default()
-                    .push(outage.resource.clone());
+                by_harm.push(&outage.harm, outage.resource.clone());
             }
         }
         for (harm, names) in by_harm {
@@ -88,7 +85,7 @@ fn outages(diff: &Diff, is_requested: bool) -> Vec<Consequence> {
 }
 
 fn outages_between_steps(effects: &Effects, script: &Project<'_>) -> Vec<String> {
-    let mut groups: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    let mut groups: HashMap<_, Vec<_>> = HashMap::default();
     for interruption in &effects.interruptions {
         let lines = [interruption.from, interruption.until]
             .map(|span| (!span.is_none()).then(|| script.source.position(span.start()).line));
@@ -97,7 +94,7 @@ fn outages_between_steps(effects: &Effects, script: &Project<'_>) -> Vec<String>
     }
 
     let mut messages = Vec::new();
-    for ((lines, harm), names) in groups {
+    for ((lines, harm), names) in in_key_order(groups) {
         let period = match lines {
             [Some(from), Some(until)] if from != until => {
                 format!("from line {from} until line {until}")

@@ -4,7 +4,7 @@ use serde::{Serialize, Serializer};
 
 /// The kind of a [`Consequence`](super::Consequence). It is serialized as one of `outage`, `interruption`, `manual-stop`, `unmanaged`,
 /// `unstarted`, `dependency`, `replication`, `finding`, `fencing`, `fallback`, `quorum`, `fenced-node`, `failure` and `node-at-risk`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[non_exhaustive]
 pub enum ConsequenceKind {
     /// A service runs nowhere afterwards, or is no longer promoted, although the change does not ask for that.

@@ -2,6 +2,7 @@
 
 use cib_model::Cluster;
 use cib_model::analysis;
+use cib_model::internal::StableSort as _;
 
 use super::Redactor;
 use crate::drill::locations::Locations;
@@ -22,7 +23,7 @@ pub(super) fn add(cluster: &Cluster<'_>, redactor: &Redactor<'_>, events: &mut [
             )
         })
         .collect();
-    pairs.sort_unstable();
+    pairs.stable_sort();
     pairs.dedup();
     if pairs.is_empty() {
         return;

@@ -1,6 +1,7 @@
 //! Compares the placements before and after an event.
 
 use cib_model::internal::StableSort as _;
+use foldhash::HashSet;
 
 use crate::drill::effect::{Effect, Kind, Place};
 use crate::drill::locations::{Location, Locations, ServicePart, split_service};
@@ -50,6 +51,7 @@ impl<'r> Context<'r> {
                 .iter()
                 .filter(|instance| !self.event.strands(instance)),
         );
+        let restarted: HashSet<_> = result.restarts.iter().map(|it| &*it.resource).collect();
         let mut effects = Vec::new();
         let mut add = |mut changes: Vec<Change<'r>>, names: &[&'r str]| {
             // Several instances of a clone may have the same change on one node.
@@ -71,6 +73,9 @@ impl<'r> Context<'r> {
                 }
 
                 add(self.moves(result, &part), &part.names);
+                if !part.resources.iter().any(|it| restarted.contains(it)) {
+                    continue;
+                }
                 let resources = part.resources.iter();
                 let restarts: Vec<_> = resources
                     .map(|it| self.restarts(result, &part, it))

@@ -1,6 +1,7 @@
 //! Converts the harms of an event into effects.
 
 use cib_model::drill::HarmKind;
+use cib_model::internal::StableSort as _;
 
 use crate::drill::effect::{Effect, Kind, Place};
 use crate::drill::{DrillReport, EventHarm, PlayedEvent};
@@ -16,7 +17,7 @@ pub(in crate::drill) fn effects<'r>(
         .filter(|it| it.unset.is_none() || report.start().is_none())
         .filter_map(|it| Some((kind_and_cause(it)?, &*it.subject)))
         .collect();
-    harms.sort_unstable();
+    harms.stable_sort();
 
     let mut effects = Vec::new();
     for alike in harms.chunk_by(|one, other| one.0 == other.0) {

@@ -1,6 +1,6 @@
 //! Describes once what follows from Pacemaker's defaults, which most clusters keep on purpose.
 
-use std::collections::BTreeMap;
+use cib_model::internal::SortedGroups;
 
 use crate::drill::{DrillReport, PlayedEvent};
 use crate::text::phrases::short_list;
@@ -10,7 +10,7 @@ const MAX_NAMES: usize = 4;
 
 /// Returns a note for each meta-attribute that causes harm only because it is unset.
 pub(super) fn notes(report: &DrillReport) -> Vec<String> {
-    let mut by_setting: BTreeMap<_, Vec<&str>> = BTreeMap::new();
+    let mut by_setting = SortedGroups::default();
     let results = report
         .events
         .iter()
@@ -20,10 +20,10 @@ pub(super) fn notes(report: &DrillReport) -> Vec<String> {
     for harm in results.flat_map(|result| &result.harms) {
         if let Some(setting) = harm.unset
             && report
-                .service(&harm.subject)
+                .service(harm.subject.as_str())
                 .is_some_and(|service| !service.is_fence_device)
         {
-            by_setting.entry(setting).or_default().push(&harm.subject);
+            by_setting.push(setting, harm.subject.as_str());
         }
     }
 

@@ -1,9 +1,8 @@
 //! Redacts secrets from the fencing report. A user who mixes up two parameters can have a URI with a password as a
 //! name.
 
-use std::collections::HashMap;
-
 use cib_model::secrets::Secrets;
+use foldhash::HashMap;
 
 use crate::fencing::{Device, Endpoint, FencingReport, IdleDevice, Split};
 
@@ -14,7 +13,7 @@ impl FencingReport {
         }
 
         // Every device repeats the same node names, so cache the redacted form of each text (`None` if unchanged).
-        let mut known: HashMap<String, Option<String>> = HashMap::new();
+        let mut known: HashMap<String, Option<String>> = HashMap::default();
         let mut hidden = Vec::new();
         self.for_each_text(&mut |text| {
             match known.get(text) {

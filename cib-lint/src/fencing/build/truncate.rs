@@ -1,7 +1,9 @@
 //! Decides which lists of the nodes that can run a device must be complete. Complete lists for all devices are
 //! quadratic in the number of nodes.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
+
+use foldhash::HashMap;
 
 use crate::fencing::FencedNode;
 
@@ -19,7 +21,7 @@ pub(crate) enum ListDetail {
 /// A picture has one box for a shared device, and counts the nodes that can run it from the list of its first target.
 /// If that target can run the device too, a short list is enough to show that all nodes can.
 pub(in crate::fencing) fn nodes_needing_full_lists(nodes: &[FencedNode]) -> BTreeSet<usize> {
-    let mut firsts = BTreeMap::new();
+    let mut firsts = HashMap::default();
     let mut counted = BTreeSet::new();
     for (at, node) in nodes.iter().enumerate() {
         for device in node.ways.iter().flat_map(|way| &way.devices) {

@@ -262,7 +262,7 @@ mod tests {
                 height: 46,
             });
         let mut spans = resolve_overlaps(wanted.collect(), 0);
-        spans.sort_by_key(|(at, _)| *at);
+        spans.stable_sort_by_key(|(at, _)| *at);
         spans.iter().map(|(_, span)| span.middle()).collect()
     }
 
@@ -320,7 +320,7 @@ mod tests {
             let layout = Layout::new(&Graph::new(&report), 140);
             for column in [&layout.nodes, &layout.devices, &layout.endpoints] {
                 let mut column = column.clone();
-                column.sort_by_key(|span| span.top);
+                column.stable_sort_by_key(|span| span.top);
                 assert!(
                     column
                         .iter()

@@ -4,9 +4,9 @@
 //! XML and as text.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
 
-use cib_model::internal::StableSort as _;
+use cib_model::internal::{StableSort as _, values_in_key_order};
+use foldhash::HashMap;
 
 use super::DecodedFile;
 use super::candidate::{Candidate, CibSource};
@@ -119,7 +119,7 @@ fn notes(cluster: &[&Candidate<'_>], has_broken: bool) -> Vec<Note> {
     ))];
 
     // The best CIB of each node.
-    let mut of_nodes = BTreeMap::new();
+    let mut of_nodes = HashMap::default();
     for candidate in cluster
         .iter()
         .filter(|it| it.state >= CibSource::Saved && it.is_from_node)
@@ -127,7 +127,7 @@ fn notes(cluster: &[&Candidate<'_>], has_broken: bool) -> Vec<Note> {
         of_nodes.entry(candidate.folder).or_insert(candidate);
     }
 
-    let versions = of_nodes.values().filter(|it| it.epoch() != chosen.epoch());
+    let versions = values_in_key_order(&of_nodes).filter(|it| it.epoch() != chosen.epoch());
     notes.extend(versions.map(|other| {
         Note::OtherVersion(NotChecked::new(
             Cause::Skipped,

@@ -48,7 +48,7 @@ self_cell!(
 impl AnalysedFile {
     /// Reads a CIB. `sources` has the files of its cluster, whose positions the findings refer to.
     pub(crate) fn new(source: &SourceFile, sources: &[SourceFile], config: &Config) -> Self {
-        Self::with_translator(source, sources, config, |related| {
+        Self::with_translator(source, sources, config, &|related| {
             related.translate(source, config)
         })
     }
@@ -58,7 +58,7 @@ impl AnalysedFile {
         source: &SourceFile,
         sources: &[SourceFile],
         config: &Config,
-        translate: impl FnOnce(&RelatedFiles<'_>) -> Option<Translation>,
+        translate: &dyn Fn(&RelatedFiles<'_>) -> Option<Translation>,
     ) -> Self {
         let texts = Texts {
             sources: sources.to_vec(),

@@ -7,7 +7,7 @@ use super::verdict::{Fenceability, NodeVerdict};
 use crate::report::objects::FencingGaps;
 
 /// The way in which the fencing of a node gets worse, the worst first.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Decline {
     Broken,
     /// The node has no device any more, in a fragment. Another file could still define one.

@@ -9,7 +9,8 @@ use cib_model::cluster::{FenceDevice, OnOwnTarget, Targets};
 use cib_model::corosync::CorosyncConf;
 use cib_model::input::Companions;
 use cib_model::internal::{
-    Quorum, RebootCommand, fencing_members, has_diskless_sbd, has_one_machine, with_priorities,
+    Quorum, RebootCommand, fencing_members, has_diskless_sbd, has_one_machine, sorted_unique,
+    with_priorities,
 };
 use cib_model::value::{Scalar as _, Score};
 use cib_rules::internal::{CoreCheck, Skip, traits};
@@ -195,7 +196,7 @@ fn may_prefer_target<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> boo
     }
     let nodes = cluster.representative_nodes(&device.resource);
     let score = |node| cluster.placement(&device.resource, node).score;
-    let scores: BTreeSet<_> = nodes.into_iter().map(score).collect();
+    let scores = sorted_unique(nodes.into_iter().map(score));
     scores.len() > 1
 }
 

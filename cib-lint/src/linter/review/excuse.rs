@@ -7,7 +7,7 @@ use crate::report::ReportedFinding;
 use crate::report::state::State;
 
 /// The entry of the settings, or the comment, because of which a finding does not fail the run.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Excuse {
     /// An allow with this reason.
     Allow(String),

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use cib_model::internal::{Play, part_of};
+use cib_model::internal::{Play, StableSort as _, part_of};
 use cib_model::secrets::Secrets;
 use cib_model::{SourceFile, Span};
 use cib_rules::reading::ALLOW_WITHOUT_EFFECT;
@@ -79,7 +79,7 @@ impl Review {
         };
         let mut findings = std::mem::take(&mut self.report.files[owner].all_findings);
         // The files with open findings come first in the report.
-        findings.sort_by_cached_key(|finding| finding.state.rank());
+        findings.stable_sort_by_cached_key(|finding| finding.state.rank());
         let homes: Vec<_> = findings
             .iter_mut()
             .map(|finding| splitter.move_finding(finding))

@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 use std::iter;
 
-use cib_model::internal::{Play, StableSort as _};
+use cib_model::internal::{Play, StableSort as _, values_in_key_order};
 use cib_model::text::truncated_list;
 use foldhash::{HashMap, HashSet};
 
@@ -72,7 +72,7 @@ impl Review {
                 ),
             )
         };
-        let mut equal: BTreeMap<Vec<_>, Vec<Vec<Place>>> = BTreeMap::new();
+        let mut equal: HashMap<Vec<_>, Vec<Vec<Place>>> = HashMap::default();
         for mut group in self.findings_by_cause().into_values() {
             group.stable_sort_by_key(content);
             let all = equal
@@ -83,7 +83,7 @@ impl Review {
                 copies.push(place);
             }
         }
-        equal.into_values().flatten().collect()
+        values_in_key_order(equal).flatten().collect()
     }
 
     /// Groups the open findings of the plays by the one from which they follow.

@@ -1,6 +1,6 @@
 //! The first line of the summary of a change. It alone must tell a harmless change from a serious one.
 
-use cib_model::internal::Phase;
+use cib_model::internal::{Phase, StableSort as _};
 use cib_model::text::{quote_value, truncated_list};
 use cib_rules::internal::{Impact, MACHINE_OF_ANOTHER_NODE, Words, ids};
 use cib_rules::{Area, Category, CoreCheck, Severity};
@@ -88,7 +88,7 @@ pub(super) fn headline(
             _ => (Rank::Unread, Some(format!("cannot read {file}"))),
         });
     }
-    news.sort_by_cached_key(|(rank, _)| *rank);
+    news.stable_sort_by_cached_key(|(rank, _)| *rank);
     news.dedup();
 
     let is_harmless = news.iter().all(|(rank, _)| *rank == Rank::Harmless);

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use cib_model::SourceFile;
 use cib_rules::Subject;
+use foldhash::HashMap;
 
 use super::line_hash::{self, LineHashes};
 use crate::report::ReportedFinding;
@@ -41,7 +42,7 @@ impl Fingerprints {
 /// Computes fingerprints from rule and subject, with a counter for repeated pairs.
 #[derive(Default)]
 pub(crate) struct SubjectFingerprints {
-    before: BTreeMap<u64, u64>,
+    before: HashMap<u64, u64>,
     /// The file name, for formats that put the findings of all files into one list.
     file: Option<String>,
 }

@@ -2,6 +2,7 @@
 
 use std::cmp::Reverse;
 
+use cib_model::internal::StableSort as _;
 use foldhash::HashMap;
 
 use super::problems::{Problem, by_urgency, problems};
@@ -75,6 +76,6 @@ pub(crate) fn rows_with_ids(review: &Review) -> Vec<(ClusterId, [String; 6])> {
         ));
     }
 
-    rows.sort();
+    rows.stable_sort();
     rows.into_iter().map(|(_, row, id)| (id, row)).collect()
 }

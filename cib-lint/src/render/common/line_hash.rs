@@ -4,10 +4,9 @@
 //! (<https://github.com/github/codeql-action/blob/main/src/fingerprints.ts>). A report that is uploaded in another way,
 //! or is not about a file of the repository, would otherwise have none.
 
-use std::collections::HashMap;
-
 use cib_model::SourceFile;
 use cib_model::secrets::masked_text;
+use foldhash::HashMap;
 
 /// The name of the fingerprint; GitHub reads no other.
 pub(crate) const NAME: &str = "primaryLocationLineHash";
@@ -30,7 +29,7 @@ impl LineHashes {
             .zip(1..)
             .filter(|(unit, _)| unit.value == u16::from(b'\n'));
         let starts = std::iter::once(0).chain(after.map(|(_, after)| after));
-        let mut before = HashMap::<u64, u32>::new();
+        let mut before = HashMap::<u64, u32>::default();
         let hashes = starts.map(|start| {
             let window = &units[start..units.len().min(start + WINDOW)];
             let hash = hash(window);

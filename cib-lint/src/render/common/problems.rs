@@ -177,7 +177,7 @@ pub(crate) fn merge_similar<'r>(problems: Vec<Problem<'r>>) -> Vec<Problem<'r>> 
 /// Sorts the problems by [urgency](Problem::urgency), then those that fail a core check first. Problems about the same value
 /// stay together, and broken fence devices come before the advice to enable fencing.
 pub(crate) fn by_urgency(mut problems: Vec<Problem<'_>>) -> Vec<Problem<'_>> {
-    problems.sort_by_cached_key(|problem| {
+    problems.stable_sort_by_cached_key(|problem| {
         let fails_a_check = problem.first.finding.fails_a_check();
         (problem.urgency(), !fails_a_check)
     });
@@ -194,7 +194,7 @@ pub(crate) fn by_urgency(mut problems: Vec<Problem<'_>>) -> Vec<Problem<'_>> {
         first.entry(value(problem)).or_insert(at);
     }
 
-    problems.sort_by_cached_key(|problem| first[&value(problem)]);
+    problems.stable_sort_by_cached_key(|problem| first[&value(problem)]);
     if let Some(at) = problems
         .iter()
         .position(|problem| problem.first.finding.rule.id == ids::FENCING_DISABLED)

@@ -5,10 +5,11 @@
 
 use std::borrow::Cow;
 use std::cell::OnceCell;
-use std::collections::BTreeMap;
 use std::ops::Range;
 
 use cib_model::SourceFile;
+use cib_model::internal::{SortedGroups, in_key_order};
+use foldhash::HashMap;
 use miette::{GraphicalReportHandler, GraphicalTheme, LabeledSpan, MietteDiagnostic};
 use textwrap::core::display_width;
 
@@ -50,14 +51,14 @@ impl<'a> Excerpts<'a> {
 
     /// Returns the output lines for the locations of a finding: one box for each file, starting with its own.
     pub(super) fn draw(&self, file: usize, finding: &ReportedFinding) -> Vec<String> {
-        let mut by_file: BTreeMap<Option<usize>, Vec<&Location>> = BTreeMap::new();
+        let mut by_file = SortedGroups::default();
         for place in std::iter::once(&finding.primary).chain(&finding.related) {
             // Two sources that are sections of one file have the same name.
             let other = place.elsewhere.as_deref().and_then(|name| {
                 let mut sources = self.sources.iter().enumerate();
                 sources.position(|(at, (source, _))| at != file && source.name() == name)
             });
-            by_file.entry(other).or_default().push(place);
+            by_file.push(other, place);
         }
         let boxes = by_file.into_iter().filter_map(|(other, places)| {
             let (source, text) = self.sources.get(other.unwrap_or(file))?;
@@ -73,12 +74,12 @@ impl<'a> Excerpts<'a> {
         masked: &MaskedText<'_>,
         places: &[&Location],
     ) -> Vec<String> {
-        let mut by_line: BTreeMap<u32, Vec<&Location>> = BTreeMap::new();
+        let mut by_line: HashMap<u32, Vec<&Location>> = HashMap::default();
         for place in places {
             by_line.entry(place.start.line).or_default().push(place);
         }
 
-        let digits = by_line.keys().last().map_or(1, |it| it.to_string().len());
+        let digits = by_line.keys().max().map_or(1, |it| it.to_string().len());
         let room = self.width.saturating_sub(digits + MARGIN);
         let indent = " ".repeat(digits + 2);
         let start = places[0].start;
@@ -88,7 +89,7 @@ impl<'a> Excerpts<'a> {
             start.line, start.column
         )];
 
-        for (number, places) in by_line {
+        for (number, places) in in_key_order(by_line) {
             let line = masked.map(source.line_span(places[0].span.start()).range());
             let text = masked.text();
             let labels = merged_labels(masked, &line, &places);
@@ -132,7 +133,7 @@ impl<'a> Excerpts<'a> {
 
 /// Returns the labels of a line. A label that continues on the next line is cut, and labels with the same range become one.
 fn merged_labels(masked: &MaskedText<'_>, line: &Range<usize>, places: &[&Location]) -> Vec<Label> {
-    let mut texts: BTreeMap<[usize; 2], Vec<Cow<'_, str>>> = BTreeMap::new();
+    let mut texts: HashMap<[usize; 2], Vec<Cow<'_, str>>> = HashMap::default();
     for place in places {
         let Range { start, end } = masked.map(place.span.range());
         let texts = texts
@@ -140,7 +141,7 @@ fn merged_labels(masked: &MaskedText<'_>, line: &Range<usize>, places: &[&Locati
             .or_default();
         texts.extend(Some(plain(&place.text)).filter(|it| !it.is_empty()));
     }
-    texts
+    in_key_order(texts)
         .into_iter()
         .map(|([start, end], texts)| (start..end, texts.join("; ")))
         .collect()

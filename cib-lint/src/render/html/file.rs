@@ -3,12 +3,13 @@
 mod line;
 
 use std::borrow::Cow;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::iter::once;
 
 use cib_model::SourceFile;
 use cib_model::secrets::is_line_withheld;
 use cib_model::text::Position;
+use foldhash::HashMap;
 use line::Line;
 use maud::{Html, html};
 
@@ -153,8 +154,8 @@ impl<'r> File<'r> {
         }
     }
 
-    fn findings_by_line(&self) -> BTreeMap<u32, Vec<&'r ReportedFinding>> {
-        let mut by_line = BTreeMap::<_, Vec<_>>::new();
+    fn findings_by_line(&self) -> HashMap<u32, Vec<&'r ReportedFinding>> {
+        let mut by_line = HashMap::<_, Vec<_>>::default();
         for finding in self.report.findings() {
             let line = finding.primary.start.line.min(self.last);
             by_line.entry(line).or_default().push(finding);

@@ -2,6 +2,7 @@
 
 use std::cmp::Reverse;
 
+use cib_model::internal::StableSort as _;
 use cib_rules::Severity;
 use foldhash::{HashMap, HashSet};
 use maud::{Html, html};
@@ -208,7 +209,9 @@ pub(super) fn priorities(
         })
     };
     let mut ranked: Vec<_> = problems.iter().zip(1..).collect();
-    ranked.sort_by_cached_key(|(problem, _)| Reverse((problem.severity, causes_outage(problem))));
+    ranked.stable_sort_by_cached_key(|(problem, _)| {
+        Reverse((problem.severity, causes_outage(problem)))
+    });
     let mut rules = HashSet::default();
     let mut values = HashSet::default();
     let urgent = ranked.into_iter().filter(|(it, _)| {

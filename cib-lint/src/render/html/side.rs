@@ -1,9 +1,10 @@
 //! The sidebar of the HTML report: contents and filters.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
 
+use cib_model::internal::StableSort as _;
 use cib_rules::Severity;
+use foldhash::HashMap;
 use maud::{Html, html};
 
 use super::ClusterReports;
@@ -65,7 +66,7 @@ pub(crate) fn sidebar(
 
 /// Returns each rule that has findings with their number, worst severity first.
 fn rules(problems: &[Problem<'_>]) -> Vec<(Reverse<Severity>, &'static str, usize)> {
-    let mut rules: BTreeMap<&str, (Severity, usize)> = BTreeMap::new();
+    let mut rules: HashMap<&str, (Severity, usize)> = HashMap::default();
     for problem in problems {
         let (worst, count) = rules
             .entry(problem.first.finding.rule.id)
@@ -77,6 +78,6 @@ fn rules(problems: &[Problem<'_>]) -> Vec<(Reverse<Severity>, &'static str, usiz
         .into_iter()
         .map(|(rule, (worst, count))| (Reverse(worst), rule, count))
         .collect();
-    rules.sort_unstable();
+    rules.stable_sort();
     rules
 }

@@ -1,9 +1,11 @@
 //! Derives events from the differences between the status sections of two scheduler inputs.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::mem::discriminant;
 
+use cib_model::internal::SortedGroups;
 use cib_model::text::quote_value;
+use foldhash::HashSet;
 
 use super::event::{Certainty, Event, EventKind};
 use super::moment::{Moment, Presence};
@@ -142,14 +144,14 @@ fn expiries(old: Option<&Moment<'_>>, new: &Moment<'_>) -> Vec<Event> {
 
 /// Returns an event for each resource whose failures have disappeared early from a node that stayed online.
 fn cleanups(old: &Moment<'_>, new: &Moment<'_>) -> Vec<Event> {
-    let remaining: BTreeSet<_> = new.failures.keys().map(|(place, ..)| place).collect();
-    let mut cleared: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    let remaining: HashSet<_> = new.failures.keys().map(|(place, ..)| place).collect();
+    let mut cleared = SortedGroups::default();
     for ((place @ (resource, node), ..), failure) in &old.failures {
         let is_early = failure
             .expiry
             .is_none_or(|expiry| new.time.is_some_and(|time| time < expiry));
         if is_early && !remaining.contains(place) && old.is_settled(node) && new.is_settled(node) {
-            cleared.entry(resource).or_default().push(node);
+            cleared.push(resource, node);
         }
     }
 

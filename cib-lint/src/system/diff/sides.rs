@@ -7,8 +7,9 @@ use std::ops::Range;
 
 use cib_model::SourceFile;
 use cib_model::secrets::masked_text;
-use similar::{DiffOp, DiffableStr as _};
+use similar::DiffOp;
 
+use super::lines;
 use crate::text::mask::MaskedText;
 
 /// The minimum length at which a secret is recognized without its context.
@@ -102,10 +103,10 @@ fn masked_ranges(line: &str, masked: &str) -> Vec<Range<usize>> {
 impl<'s> DiffSide<'s> {
     fn new(source: &'s SourceFile) -> Self {
         let masked = masked_text(source);
-        let shown = masked.tokenize_lines().into_iter().map(str::to_owned);
+        let shown = lines(&masked).into_iter().map(str::to_owned);
         Self {
             shown: shown.collect(),
-            lines: source.text().tokenize_lines(),
+            lines: lines(source.text()),
             masked,
         }
     }

@@ -1,10 +1,11 @@
 //! Computes values that satisfy the whole chain of timeouts, and not only one inequality.
 
 use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use super::{TimeoutChain, TimeoutLink, TimerValue, needed_for};
 use crate::facts::Harm;
+use crate::text::hash::HashMap;
 use crate::text::sort::StableSort as _;
 use crate::value::Duration;
 
@@ -13,14 +14,14 @@ use crate::value::Duration;
 #[derive(Debug, Default)]
 pub struct TimeoutRepair<'c> {
     /// Each setting that is too short, now or after another one is raised, with its new value.
-    raised: BTreeMap<String, TimerValue<'c>>,
+    raised: HashMap<String, TimerValue<'c>>,
     /// For each raised setting, the settings that are too short for its new value.
-    dependents: BTreeMap<String, BTreeSet<String>>,
+    dependents: HashMap<String, BTreeSet<String>>,
 }
 
 impl<'c> TimeoutRepair<'c> {
     /// Raises each timeout to its minimum, if it has one, and then as far as the chain needs.
-    pub fn new(chain: &TimeoutChain<'c>, minimums: &BTreeMap<String, Duration>) -> Self {
+    pub fn new(chain: &TimeoutChain<'c>, minimums: &HashMap<String, Duration>) -> Self {
         let mut repair = Self::default();
         for old in &chain.values {
             if let Some(minimum) = minimums.get(&old.name).filter(|it| old.value < **it) {

@@ -1,10 +1,10 @@
 //! Parses excerpts: elements from anywhere in a configuration, as printed by `cibadmin --query --xpath`.
 
 use std::borrow::Cow;
-use std::collections::HashSet;
 
 use crate::cib::element::{DepthLimit, Element, RawElement};
 use crate::cib::elements::document::{Cib, Configuration};
+use crate::text::hash::HashSet;
 use crate::xml::{Content, Node};
 
 /// A configuration of which only some elements are known.
@@ -19,7 +19,7 @@ pub(super) struct Excerpt<'a> {
 /// Returns the results of an `XPath` query, without those contained in an earlier result: `//clone|//group` returns a
 /// cloned group twice.
 pub(crate) fn pieces<'d, 'a>(query: Node<'d, 'a>) -> Vec<Node<'d, 'a>> {
-    let mut known = HashSet::new();
+    let mut known = HashSet::default();
     let mut pieces = Vec::new();
     for content in query.content() {
         let Content::Element(piece) = content else {

@@ -1,11 +1,10 @@
 //! Adds every attribute and element that no other property covers, so that an unknown difference is a change.
 
-use std::collections::BTreeMap;
-
 use super::values::operation_key;
 use super::{Builder, Detail, Object, ObjectKind, PropertyKind, describe_element};
 use crate::text::Span;
 use crate::text::hash::HashMap;
+use crate::text::sort::{SortedGroups, StableSort as _};
 use crate::xml::Node;
 
 /// The attributes of `cib` that are settings. The cluster writes the others.
@@ -62,7 +61,7 @@ impl Builder<'_, '_> {
     pub(super) fn add_details(&mut self) {
         let by_span: HashMap<Span, usize> =
             self.objects.iter().map(|it| it.span).zip(0..).collect();
-        let mut details: BTreeMap<(usize, String, Detail), Vec<(String, Span)>> = BTreeMap::new();
+        let mut details = SortedGroups::default();
         // The depth and index of each object around the current element. The first object has the cluster options.
         let mut owners: Vec<(u32, usize)> = Vec::new();
         for (depth, node) in self.cluster.parsed().configured() {
@@ -76,16 +75,13 @@ impl Builder<'_, '_> {
             // The entries of an ACL are compared as a whole.
             if own.is_some() || self.objects[owner].kind != ObjectKind::Acl {
                 for (name, detail, value, span) in uncovered(node, own.is_some()) {
-                    details
-                        .entry((owner, name, detail))
-                        .or_default()
-                        .push((value, span));
+                    details.push((owner, name, detail), (value, span));
                 }
             }
         }
 
         for ((owner, name, detail), mut values) in details {
-            values.sort();
+            values.stable_sort();
             let texts: Vec<_> = values.iter().map(|(text, _)| text.as_str()).collect();
             self.objects[owner].define_detail(name, detail, texts.join("; "), values[0].1);
         }

@@ -7,7 +7,7 @@ use super::{Builder, Object, ObjectKind, PropertyKind, Secrecy, Value, text};
 use crate::cib::{Attr, Bundle, Operation};
 use crate::cluster::{ClusterResource, ResolvedPrimitive, ResourceElement};
 use crate::text::hash::HashSet;
-use crate::text::sort::StableSort as _;
+use crate::text::sort::{SortedGroups, StableSort as _};
 
 impl<'c> Builder<'_, 'c> {
     pub(super) fn add_resources(&mut self) {
@@ -159,16 +159,13 @@ impl<'c> Builder<'_, 'c> {
         object: &mut Object,
         operations: impl IntoIterator<Item = &'c Operation<'c>>,
     ) {
-        let mut by_name: BTreeMap<String, Vec<Value>> = BTreeMap::new();
+        let mut by_name = SortedGroups::default();
         for operation in operations {
             let name = operation_key(
                 operation.action(),
                 operation.role.as_ref().map(Attr::as_str),
             );
-            by_name
-                .entry(name)
-                .or_default()
-                .push(self.operation_settings(operation));
+            by_name.push(name, self.operation_settings(operation));
         }
 
         for (name, mut values) in by_name {

@@ -1,14 +1,12 @@
 //! Agent parameters: the primitives that they apply to, and their match with the agent's metadata.
 
-use std::collections::HashSet;
-
 use crate::cib::gap::Gap;
 use crate::cib::{Attr, NvPair, Operation, Setting};
 use crate::cluster::settings::LayeredSets;
 use crate::cluster::{Cluster, ResolvedPrimitive};
 use crate::facts::{self, AgentParameter};
 use crate::text::Span;
-use crate::text::hash::HashMap;
+use crate::text::hash::{HashMap, HashSet};
 use crate::text::sort::StableSort as _;
 
 /// A parameter value that may take effect, with the primitives that receive it.
@@ -43,7 +41,7 @@ impl<'c> Cluster<'c> {
         &self,
         is_true: impl Fn(&ResolvedPrimitive<'c>, Setting<'c>) -> bool,
     ) -> Vec<GivenParameter<'_, 'c>> {
-        let mut wanted = crate::text::hash::HashSet::default();
+        let mut wanted = HashSet::default();
         for primitive in self.primitives() {
             let settings = primitive.parameters().iter();
             wanted.extend(

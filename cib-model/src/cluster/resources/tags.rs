@@ -1,8 +1,9 @@
 //! Looks up the ids that tags and constraints refer to.
 
-use std::collections::{BTreeSet, HashSet};
+use std::collections::BTreeSet;
 
 use crate::cluster::Cluster;
+use crate::text::hash::HashSet;
 
 /// # Ids and references
 impl<'c> Cluster<'c> {

@@ -6,11 +6,12 @@ use std::collections::BTreeMap;
 use super::History;
 use super::history::strip_instance_number;
 use crate::cluster::Cluster;
+use crate::text::hash::HashMap;
 use crate::value::placeholder::is_unknown;
 use crate::value::{Scalar as _, Score};
 
 /// The instance and the node that a promotion score belongs to.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ScoreOwner<'c> {
     /// The name of the node with the attribute, in lower case.
     pub node: String,
@@ -102,8 +103,8 @@ fn select_scores<'c>(
 
 fn histories_by_owner<'v, 'c>(
     cluster: &'v Cluster<'c>,
-) -> BTreeMap<ScoreOwner<'c>, Vec<History<'v, 'c>>> {
-    let mut histories = BTreeMap::<_, Vec<_>>::new();
+) -> HashMap<ScoreOwner<'c>, Vec<History<'v, 'c>>> {
+    let mut histories = HashMap::<_, Vec<_>>::default();
     for history in cluster.histories() {
         let owner = owner_of(cluster, history.node.name, history.id);
         histories.entry(owner).or_default().push(history);

@@ -4,10 +4,10 @@
 //! `fencing.py` of fence-agents (`obsoletes`, `automatic`, `on_target`).
 
 use std::borrow::Cow;
-use std::collections::HashMap;
 use std::collections::hash_map::Entry;
 
 use super::{Agent, AgentAction, AgentParameter, ParameterKind};
+use crate::text::hash::HashMap;
 use crate::text::{SourceFile, Span};
 use crate::value::{Boolean, Duration, Scalar as _};
 use crate::xml::{Content, Document, Node, XmlError};
@@ -66,7 +66,7 @@ impl Agent {
         };
 
         let mut groups = Vec::new();
-        let mut places = HashMap::new();
+        let mut places = HashMap::default();
         for node in grandchildren(root, "parameters", "parameter") {
             let Some(name) = attribute(node, "name") else {
                 continue;

@@ -1,8 +1,7 @@
 //! Checks the hosts of a DRBD resource and the connections between them.
 
-use std::collections::HashSet;
-
 use super::{Statement, is_same_host};
+use crate::text::hash::HashSet;
 use crate::text::{SyntaxError, quote_value};
 
 /// DRBD supports 32 hosts. The limit also bounds the time for comparing them.
@@ -28,7 +27,7 @@ pub(super) fn invalid_hosts(resource: &Statement<'_>) -> Option<SyntaxError> {
 
     let lists = [hosts.clone(), ids.collect(), addresses.collect()];
     for list in lists.iter().chain(&meshes) {
-        let mut seen = HashSet::new();
+        let mut seen = HashSet::default();
         if let Some(word) = list.iter().find(|it| !seen.insert(it.text)) {
             let message = format!(
                 "{} is repeated among the hosts of a DRBD resource: the connections are invalid",

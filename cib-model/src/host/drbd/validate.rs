@@ -1,19 +1,19 @@
 //! Checks the keywords of `drbd.conf` and their values. DRBD refuses the whole configuration for one mistake.
 
-use std::collections::HashSet;
 use std::net::Ipv6Addr;
 
 use super::hosts::invalid_hosts;
 use super::{DrbdConf, Statement};
 use crate::facts::{self, DrbdKeyword, DrbdType};
 use crate::host::Word;
+use crate::text::hash::HashSet;
 use crate::text::{SyntaxError, prose_list, quote_value, suggest};
 
 impl DrbdConf<'_> {
     /// Returns the mistakes that every release of drbd-utils refuses, and those in the connections.
     pub fn invalid_settings(&self) -> Vec<SyntaxError> {
         let mut errors = Vec::new();
-        let mut names = HashSet::new();
+        let mut names = HashSet::default();
         for section in self.sections("common").chain(self.sections("resource")) {
             validate(section, section.needs_version_9().is_some(), &mut errors);
             if let Some(name) = section.values.first().filter(|it| !names.insert(it.text)) {
@@ -71,7 +71,7 @@ fn validate(section: &Statement<'_>, is_version_9: bool, errors: &mut Vec<Syntax
     };
     let keywords = facts::drbd_keywords_in(kind);
 
-    let mut seen = HashSet::new();
+    let mut seen = HashSet::default();
     // `drbdsetup show` prints keywords that start with `_`.
     let is_checked = |statement: &&Statement<'_>| {
         statement.keyword.text.starts_with(char::is_alphabetic) && !keywords.is_empty()

@@ -5,7 +5,6 @@
 //! groups. Only one cluster of a file is checked, which [`choose`] selects.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::diagnostics::Diagnostics;
@@ -14,13 +13,14 @@ use super::tasks::{calls_role, module};
 use super::variables::{self, Variable};
 use crate::readers::yaml::{Entry, Node, Value};
 use crate::text::Span;
+use crate::text::hash::HashMap;
 use crate::text::sort::StableSort as _;
 
 /// The variables of one cluster. A later definition replaces an earlier one as a whole.
 #[derive(Debug, Clone, Default)]
 #[expect(clippy::struct_excessive_bools, reason = "the facts are independent")]
 pub(super) struct Scope {
-    variables: BTreeMap<&'static str, Variable>,
+    variables: HashMap<&'static str, Variable>,
     /// The `hosts` of the play.
     pub(super) pattern: Option<Rc<Node>>,
     /// The hosts of the inventory group.

@@ -1,7 +1,7 @@
 //! Puts crm definitions into a [`Store`] as tolerantly as a file needs it: a later definition replaces an earlier one,
 //! and a group or clone can come before its members.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::BTreeSet;
 
 use super::edit::{self, Level};
 use super::parse::definitions::Definition;
@@ -10,6 +10,8 @@ use super::section::Section;
 use crate::readers::draft::{Element, SpannedText};
 use crate::readers::store::refusal::Outcome;
 use crate::readers::store::{Store, tree};
+use crate::text::hash::HashMap;
+use crate::text::sort::StableSort as _;
 use crate::text::{Span, SyntaxError, quote_value};
 
 /// The limit for the definitions of one id.
@@ -26,7 +28,7 @@ pub(super) struct ConfigBuilder {
     /// The ids of the resources inside raw XML, which crm also prints as separate commands.
     inside_xml: Vec<String>,
     /// The sections that are given as raw XML.
-    raw_sections: BTreeMap<Section, SpannedText>,
+    raw_sections: HashMap<Section, SpannedText>,
     /// The nvsets that more than one command has added to.
     merged: BTreeSet<(Section, String)>,
     /// Whether the text is a sequence of calls, in which a later command may redefine an earlier object.
@@ -267,7 +269,7 @@ impl ConfigBuilder {
 
         let mut parents: Vec<_> = std::mem::take(&mut self.members).into_iter().collect();
         // Fill groups first, because a group can itself be moved into a clone.
-        parents.sort_by_cached_key(|(id, (span, _))| {
+        parents.stable_sort_by_cached_key(|(id, (span, _))| {
             (
                 self.store
                     .resource(id)

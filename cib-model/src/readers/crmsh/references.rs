@@ -1,10 +1,9 @@
 //! Resolves `id-ref` references to nvsets and nvpairs. crm prints the references, but not the ids that they point to.
 
-use std::collections::{HashMap, HashSet};
-
 use crate::readers::draft::element::Child;
 use crate::readers::draft::{Element, SpannedText, writer};
 use crate::readers::store::tree;
+use crate::text::hash::{HashMap, HashSet};
 
 /// Resolves the references of all objects, and returns whether a primitive has one that cannot be resolved.
 ///

@@ -1,9 +1,8 @@
 //! A mutable tree of CIB elements, which the crm and pcs readers build before it is written as XML.
 
-use std::collections::HashSet;
-
 use super::spanned_text::SpannedText;
 use crate::text::Span;
+use crate::text::hash::HashSet;
 
 /// An XML element that a crm or pcs reader builds.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -173,7 +172,7 @@ impl Element {
 
     /// Removes nvpairs with repeated names, keeping the last of each.
     pub(crate) fn keep_last_pairs(&mut self) {
-        let mut known = HashSet::new();
+        let mut known = HashSet::default();
         let children = std::mem::take(&mut self.children).into_iter().rev();
         let last = children.filter(|child| match child {
             Child::Element(pair) => {

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::text::sort::StableSort as _;
 use crate::text::syntax_error::ErrorKind;
 use crate::text::{Span, SyntaxError};
 
@@ -93,7 +94,7 @@ impl Repairs {
             return Some(error);
         }
 
-        self.counts.sort_unstable_by_key(|(repair, ..)| *repair);
+        self.counts.stable_sort_by_key(|(repair, ..)| *repair);
         let span = self.counts.iter().map(|(.., span)| *span).min()?;
         let descriptions: Vec<_> = self
             .counts

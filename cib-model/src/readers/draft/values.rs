@@ -118,5 +118,6 @@ pub(crate) fn join_devices(devices: &[SpannedText]) -> SpannedText {
 
 /// Returns whether a list of words, separated by whitespace, has this one.
 pub(crate) fn is_listed(list: &str, name: &str) -> bool {
-    list.split_whitespace().any(|it| it == name)
+    // The search is much faster than splitting, and rules out most words.
+    list.contains(name) && list.split_whitespace().any(|it| it == name)
 }

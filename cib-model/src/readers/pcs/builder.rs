@@ -1,7 +1,5 @@
 //! Collects the elements, gaps and errors that the pcs readers produce.
 
-use std::collections::HashSet;
-
 use super::config::nodes::Nodes;
 use super::lex::outline::Entry;
 use super::pairs;
@@ -10,6 +8,7 @@ use crate::readers::corosync_setup::CorosyncSetup;
 use crate::readers::draft::{Draft, DraftKind, Element, SpannedText};
 use crate::readers::store::Store;
 use crate::readers::store::nvsets::{Pair, update_nvset};
+use crate::text::hash::HashSet;
 use crate::text::{Span, SyntaxError};
 
 /// Builds a [`Draft`] from pcs output or commands.
@@ -44,7 +43,7 @@ impl Default for DraftBuilder {
         Self {
             start: Span::new(0, 0),
             nodes: Nodes::default(),
-            resources: HashSet::new(),
+            resources: HashSet::default(),
             store: Store::default(),
             gaps: vec![Gap::Ids, Gap::Schema],
             is_output: false,
@@ -149,7 +148,7 @@ impl DraftBuilder {
     /// Keeps only the last element with each id, because a guide can show a section several times.
     pub(super) fn remove_repeated(&mut self) {
         for mut section in std::mem::take(&mut self.store).into_sections() {
-            let mut known = HashSet::new();
+            let mut known = HashSet::default();
             let mut all = section.extract_if(|_| true);
             all.reverse();
             all.retain(|element| {

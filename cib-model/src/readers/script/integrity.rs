@@ -1,12 +1,13 @@
 //! Refuses a change that makes the configuration inconsistent, as the tools and Pacemaker do.
 
-use std::collections::{BTreeSet, HashSet};
+use std::collections::BTreeSet;
 
 use crate::cib::parse::REFERENCE_ELEMENTS;
 use crate::readers::draft::element::Child;
 use crate::readers::draft::{Element, writer};
 use crate::readers::store::refusal::{Outcome, USE_A_COPY, refuse};
 use crate::readers::store::tree::{self, REFERENCES};
+use crate::text::hash::HashSet;
 use crate::text::{Span, quote_value};
 use crate::value::is_ncname;
 
@@ -75,7 +76,7 @@ fn problems(configuration: &Element) -> BTreeSet<Problem<'_>> {
     let all = tree::walk(configuration);
     let mut problems = BTreeSet::new();
     let children = all.iter().flat_map(|it| &it.children);
-    let mut ids: HashSet<String> = HashSet::new();
+    let mut ids: HashSet<String> = HashSet::default();
     for child in children {
         if let Child::Xml(xml) = child {
             ids.extend(writer::ids_in(xml.text()));
@@ -107,7 +108,7 @@ fn problems(configuration: &Element) -> BTreeSet<Problem<'_>> {
         if element.tag() == "group" && tree::members(element).next().is_none() {
             problems.insert(Problem::EmptyGroup(element.effective_id()));
         }
-        let mut known = HashSet::new();
+        let mut known = HashSet::default();
         let mut operations = tree::section(element, "operations");
         if !operations.all(|operation| {
             let interval = operation

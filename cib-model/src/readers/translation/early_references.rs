@@ -9,6 +9,7 @@ use crate::readers::draft::values::is_listed;
 use crate::readers::draft::{Draft, Mistake, values};
 use crate::readers::store::tree;
 use crate::text::hash::HashMap;
+use crate::text::sort::StableSort as _;
 use crate::text::{SourceFile, Span, SyntaxError, quote_value};
 
 /// The subcommands with which a script clears what an earlier run has left.
@@ -81,7 +82,7 @@ impl Sequence {
             }
         }
 
-        removals.sort_unstable();
+        removals.stable_sort();
         Self { calls, removals }
     }
 

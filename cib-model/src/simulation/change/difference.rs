@@ -1,9 +1,10 @@
 //! Compares two versions of a configuration, element by element.
 
-use std::collections::{HashMap, VecDeque};
+use std::collections::VecDeque;
 
 use super::{Element, Inexpressible};
 use crate::text::Span;
+use crate::text::hash::HashMap;
 use crate::text::sort::StableSort as _;
 
 /// The old and new version of an element.
@@ -64,7 +65,7 @@ impl<'t> ElementPair<'t> {
     /// Pairs the children by tag and id, and duplicates by position. Returns them in the order of `after`, followed by
     /// the removed children.
     pub fn children(self) -> Vec<Self> {
-        let mut old: HashMap<_, VecDeque<_>> = HashMap::new();
+        let mut old: HashMap<_, VecDeque<_>> = HashMap::default();
         let children = |it: Option<Element<'t>>| it.into_iter().flat_map(Element::children);
         let key = |element: Element<'t>| (element.tag(), element.id());
         for (at, child) in children(self.before).enumerate() {

@@ -1,11 +1,10 @@
 //! Converts the XML edits of a fix to changes, from which crm and pcs commands are generated. For that, it indexes the
 //! name-value pairs and operations of a configuration by span and id.
 
-use std::collections::HashMap;
-
 use super::located::id_of;
 use super::{Change, ChangeTarget, Commands};
 use crate::cib::{Attr, Cib, NvPair, Operation, Scope, ScopedSet};
+use crate::text::hash::HashMap;
 use crate::text::sort::StableSort as _;
 use crate::text::{Edit, Span, apply_edits};
 use crate::xml::Node;
@@ -30,8 +29,8 @@ struct IndexedPair<'c> {
 impl<'c> ConfigIndex<'c> {
     pub(super) fn new(cib: &'c Cib<'c>) -> Self {
         let mut indexed_pairs = Vec::new();
-        let mut sets: HashMap<_, Vec<_>> = HashMap::new();
-        let mut occurrences = HashMap::new();
+        let mut sets: HashMap<_, Vec<_>> = HashMap::default();
+        let mut occurrences = HashMap::default();
         for scoped_set in cib.scoped_sets() {
             if let Some(among) = ChangeTarget::of(scoped_set) {
                 for name in scoped_set

@@ -1,7 +1,5 @@
 //! Compares the objects of two configurations, and detects renames.
 
-use std::collections::BTreeSet;
-
 use super::sections::is_text;
 use super::shared;
 use super::unprinted::Unprinted;
@@ -10,7 +8,7 @@ use crate::cluster::objects::{self, Detail, Object, ObjectKind, PropertyKind, Re
 use crate::cluster::{Cluster, ClusterResource};
 use crate::text::Span;
 use crate::text::hash::{HashMap, HashSet};
-use crate::text::sort::StableSort as _;
+use crate::text::sort::{StableSort as _, sorted_unique};
 
 /// The text that replaces a secret.
 const MASK: &str = "******";
@@ -309,7 +307,7 @@ impl Comparison {
         }
 
         let both = || old.into_iter().chain(new);
-        let keys: BTreeSet<_> = both().flat_map(|it| it.properties.keys()).collect();
+        let keys = sorted_unique(both().flat_map(|it| it.properties.keys()));
         let mut properties = Vec::new();
         for key in keys {
             let [old_value, new_value] = [old, new].map(|object| object?.properties.get(key));

@@ -10,6 +10,7 @@ use crate::cluster::{Cluster, NodeStatus};
 use crate::simulation::drill::NotKnown;
 use crate::simulation::drill::reconfigure::Reconfiguration;
 use crate::text::Span;
+use crate::text::sort::StableSort as _;
 
 /// The actions that follow a change, assuming that every operation succeeds.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -182,7 +183,7 @@ impl Effects {
                 .rev()
                 .find_map(|cluster| Some(cluster.resource(id)?.number()))
         };
-        actions.sort_by_cached_key(|action| {
+        actions.stable_sort_by_cached_key(|action| {
             (
                 !action.is_direct,
                 action.chain.len(),

@@ -15,6 +15,7 @@ use crate::readers::{Operation, Step};
 use crate::simulation::drill::judgement::Judgement;
 use crate::simulation::drill::reconfigure::Reconfiguration;
 use crate::text::Span;
+use crate::text::sort::StableSort as _;
 
 /// A command that stops a managed resource without telling the cluster.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -79,7 +80,7 @@ pub fn manual_stops(
         }
     }
 
-    stops.sort();
+    stops.stable_sort();
     stops.dedup();
     stops
 }

@@ -15,6 +15,7 @@ use super::{
 };
 use crate::cib::Parsed;
 use crate::cluster::Cluster;
+use crate::text::hash::HashMap;
 
 /// The nodes on which each service runs, or is promoted.
 type Places = BTreeMap<String, Vec<String>>;
@@ -108,7 +109,7 @@ pub(super) fn is_unwanted(outage: &Outage) -> bool {
 
 /// Returns the services with a predicted outage that the new status shows as working, now and in each later phase.
 fn contradicted_outages(diff: &Diff, new: &Cluster<'_>, options: &DiffOptions) -> Places {
-    let mut phases = BTreeMap::new();
+    let mut phases = HashMap::default();
     for prediction in predictions(diff) {
         let outages = prediction.effects.iter().flat_map(|all| &all.outages);
         for outage in outages.filter(|outage| is_unwanted(outage)) {

@@ -11,6 +11,7 @@ use crate::simulation::drill::InstanceRole;
 use crate::simulation::drill::judgement::{Judgement, Shortfall};
 use crate::simulation::drill::reconfigure::Reconfiguration;
 use crate::text::hash::HashMap;
+use crate::text::sort::StableSort as _;
 
 /// A service that works before a change, but not afterwards.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -103,6 +104,6 @@ pub(super) fn find(
         });
     }
 
-    outages.sort_by_cached_key(|outage| Some(new.resource(&outage.resource)?.number()));
+    outages.stable_sort_by_cached_key(|outage| Some(new.resource(&outage.resource)?.number()));
     outages
 }

@@ -17,6 +17,7 @@ use crate::cluster::node_files::with_files_of;
 use crate::readers::{Cleanup, Operation, Step};
 use crate::simulation::drill::Drill;
 use crate::simulation::drill::reconfigure::Reconfiguration;
+use crate::text::hash::HashSet;
 
 /// The time at which a change has a consequence.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -169,7 +170,7 @@ impl Diff {
     /// Removes the consequences that an earlier phase has.
     fn remove_known(&self, later: &mut LaterPhase) {
         for earlier in predictions(self) {
-            let events: BTreeSet<_> = earlier
+            let events: HashSet<_> = earlier
                 .events
                 .iter()
                 .map(|event| {
@@ -194,7 +195,7 @@ impl Diff {
                 continue;
             };
             // The target node can differ, because a node in maintenance takes no resources.
-            let actions: BTreeSet<_> = known
+            let actions: HashSet<_> = known
                 .actions
                 .iter()
                 .map(|action| (&action.resource, action.kind, &action.from))
@@ -203,7 +204,7 @@ impl Diff {
                 .actions
                 .retain(|action| !actions.contains(&(&action.resource, action.kind, &action.from)));
 
-            let down: BTreeSet<_> = known
+            let down: HashSet<_> = known
                 .outages
                 .iter()
                 .map(|outage| &outage.resource)

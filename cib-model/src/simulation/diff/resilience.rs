@@ -10,11 +10,11 @@ use crate::simulation::drill::reconfigure::Reconfiguration;
 use crate::simulation::drill::{
     self, Drill, Event, FailingOperation, HarmCause, HarmKind, InstanceRole, Placement,
 };
-use crate::text::hash::HashMap;
+use crate::text::hash::{HashMap, HashSet};
 use crate::value::{Role, Score};
 
 /// An event that is simulated with both configurations.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[non_exhaustive]
 pub enum Scenario {
     /// This node fails.
@@ -50,7 +50,7 @@ pub enum Scenario {
 }
 
 /// A bad outcome for one resource.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[non_exhaustive]
 pub enum Harm {
     /// It runs nowhere.
@@ -387,10 +387,10 @@ fn without_repetitions(mut found: Vec<EventChange>) -> Vec<EventChange> {
             change.harm.clone(),
         )
     };
-    let mut of_nodes = BTreeSet::new();
-    let mut of_any_node = BTreeSet::new();
-    let mut of_monitors = BTreeSet::new();
-    let mut of_resources = BTreeSet::new();
+    let mut of_nodes = HashSet::default();
+    let mut of_any_node = HashSet::default();
+    let mut of_monitors = HashSet::default();
+    let mut of_resources = HashSet::default();
     // The failures of nodes come first.
     found.retain(|change| match &change.scenario {
         Scenario::NodeFails(node) => {

@@ -18,6 +18,7 @@ use crate::simulation::drill::InstanceRole;
 use crate::simulation::drill::reconfigure::Reconfiguration;
 use crate::simulation::drill::reconfigure::checkpoint::{Checkpoint, Configurations};
 use crate::text::SourceFile;
+use crate::text::sort::StableSort as _;
 
 /// Like [`Translation::applied`], and also applies the commands that depend on where a resource runs at that point, such
 /// as a move without a node.
@@ -306,7 +307,7 @@ pub(super) fn simplest(mut stepwise: Effects, at_once: Option<Effects>) -> Effec
                 )
             })
             .collect();
-        actions.sort();
+        actions.stable_sort();
         actions
     };
     if sorted(&stepwise) == sorted(&at_once)

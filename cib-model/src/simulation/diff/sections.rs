@@ -5,6 +5,7 @@ use crate::cib::gap::Gap;
 use crate::cib::{Attr, Cib, Node, Parsed};
 use crate::cluster::Cluster;
 use crate::text::hash::{HashMap, HashSet};
+use crate::text::sort::StableSort as _;
 
 /// The error for a configuration that lacks a part of what the other one has.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -182,7 +183,7 @@ fn keep_resource_order(old: &Parsed<'_>, cib: &mut Cib<'_>) {
     else {
         return;
     };
-    resources.items.sort_by_cached_key(|resource| {
+    resources.items.stable_sort_by_cached_key(|resource| {
         let position = resource.id().and_then(|id| positions.get(id.as_str()));
         position.copied().unwrap_or(usize::MAX)
     });

@@ -1,6 +1,6 @@
 //! Describes what a span of a CIB points at, in a way that does not depend on the syntax, the spelling or invented ids.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use super::ObjectKind;
 use crate::cib::Parsed;
@@ -8,6 +8,7 @@ use crate::cluster::objects::values::{current_name, normalize, normalize_score, 
 use crate::facts::synonyms::parameter_synonyms;
 use crate::secrets::masked_text;
 use crate::text::Span;
+use crate::text::hash::HashMap;
 use crate::xml::{Node, RawAttr};
 
 /// The attributes that name what a constraint, a level or a recorded operation applies to.
@@ -52,11 +53,11 @@ pub fn has_arbitrary_id(tag: &str) -> bool {
 }
 
 /// Describes each span that lies inside the root element, in one pass over the document.
-pub fn sites(parsed: &Parsed<'_>, spans: BTreeSet<Span>) -> BTreeMap<Span, Site> {
+pub fn sites(parsed: &Parsed<'_>, spans: BTreeSet<Span>) -> HashMap<Span, Site> {
     let text = masked_text(parsed.source);
     let mut elements = parsed.document.root().walk().peekable();
     let mut ancestors = Vec::new();
-    let mut sites = BTreeMap::new();
+    let mut sites = HashMap::default();
     for span in spans {
         while let Some((depth, node)) =
             elements.next_if(|(_, node)| node.span().start() <= span.start())

@@ -6,6 +6,7 @@ use crate::cluster::objects::values::ALTERNATIVE_SEPARATOR;
 use crate::cluster::objects::{Object, PropertyKind, Value};
 use crate::cluster::{Cluster, ClusterResource};
 use crate::text::Span;
+use crate::text::sort::StableSort as _;
 
 /// The parts of one configuration that the other one cannot show.
 #[derive(Default)]
@@ -36,7 +37,7 @@ impl Unprinted {
             }
         }
         let mut sets: Vec<_> = sets.into_iter().map(|set| set.place.whole).collect();
-        sets.sort_unstable();
+        sets.stable_sort();
         Self {
             sets,
             is_other_from_pcs: is_pcs_output(other.parsed()),
@@ -78,7 +79,7 @@ fn with_sorted_members(sets: &str) -> String {
         let end = words.iter().position(|word| word.contains('='));
         let end = end.unwrap_or(words.len());
         if let Some(members) = words.get_mut(1..end) {
-            members.sort_unstable();
+            members.stable_sort();
         }
         sorted.push(words.join(" "));
     }

@@ -17,6 +17,7 @@ use super::outcome::{Event, InstanceRole, NotKnown};
 use super::simulator::Drill;
 use super::state::ClusterState;
 use crate::analysis::{Partners, partners};
+use crate::text::hash::HashMap;
 use crate::value::Score;
 
 /// A way in which a service does not run as configured.
@@ -63,7 +64,7 @@ pub struct Judgement<'d, 'v, 'c> {
     services: BTreeMap<&'v str, Service<'v, 'c>>,
     intent: Intent<'d, 'v>,
     /// The resources that the health of each node bans.
-    health_bans: BTreeMap<NodeId, BTreeSet<&'v str>>,
+    health_bans: HashMap<NodeId, BTreeSet<&'v str>>,
 }
 
 /// A primitive other than a fence device, or a bundle without a primitive.

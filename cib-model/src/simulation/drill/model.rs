@@ -27,6 +27,7 @@ pub(super) use tickets::is_granted;
 use super::index::{NodeId, PerNode, PerUnit, UnitId};
 use super::outcome::{InstanceRole, NotKnown};
 use super::release::{Change, Release};
+use crate::text::hash::HashMap;
 use crate::text::sort::StableSort as _;
 
 use super::scores::Scores;
@@ -52,7 +53,7 @@ pub(super) struct Model<'v> {
     /// The cluster nodes, remote nodes and guest nodes, in document order.
     pub(super) nodes: PerNode<ModelNode<'v>>,
     /// The index of each node, keyed by its name in lower case.
-    node_indexes: BTreeMap<String, NodeId>,
+    node_indexes: HashMap<String, NodeId>,
     /// All resources, including each clone instance.
     pub(super) units: PerUnit<Unit<'v>>,
     /// The primitives contained in each unit, indexed like `units`.
@@ -286,7 +287,7 @@ impl<'v> Model<'v> {
         }
         let mut model = Self {
             nodes: PerNode::default(),
-            node_indexes: BTreeMap::new(),
+            node_indexes: HashMap::default(),
             units: PerUnit::default(),
             leaves: PerUnit::default(),
             primitives: BTreeMap::new(),

@@ -1,6 +1,5 @@
 //! Predicts what the cluster does next, from the state in its status section.
 
-use std::collections::BTreeMap;
 use std::fmt;
 
 use super::assumptions::Assumptions;
@@ -8,6 +7,8 @@ use super::model::Model;
 use super::outcome::{Event, NotKnown, Placement};
 use super::simulator::Drill;
 use super::simulator::placement::placement;
+use crate::text::hash::HashMap;
+use crate::text::sort::values_in_key_order;
 
 use super::state::{ClusterState, FencingCause, history};
 use super::steps::{ActionKind, Steps};
@@ -119,7 +120,7 @@ impl<'v> Drill<'v, '_> {
 
     fn plan_from(&self, model: &Model<'v>, state: &ClusterState) -> Result<Plan<'v>, NotKnown<'v>> {
         let mut steps = Steps::default();
-        let mut fenced = BTreeMap::new();
+        let mut fenced = HashMap::default();
         let settled = self.settle_observed(model, state, &mut |from, transition| {
             steps.add_transition(model, from, transition);
             for (at, cause) in &transition.fenced {
@@ -139,7 +140,7 @@ impl<'v> Drill<'v, '_> {
             to: action.to,
         });
         Ok(Plan {
-            fenced: fenced.into_values().collect(),
+            fenced: values_in_key_order(fenced).collect(),
             actions: actions.collect(),
             after: placement(model, &settled.state),
         })

@@ -16,6 +16,8 @@ use super::index::{NodeId, PerNode, PerUnit, UnitId};
 use super::model::{Model, ModelNode, UnitKind};
 use super::outcome::InstanceRole;
 use crate::cluster::NoQuorumPolicy;
+use crate::text::hash::HashMap;
+use crate::text::sort::values_in_key_order;
 use crate::value::Score;
 
 /// The state of a cluster between two transitions.
@@ -183,6 +185,7 @@ impl ClusterState {
     }
 
     /// Returns whether the cluster starts and stops a resource. Without a fence device, it manages none.
+    #[inline]
     pub(super) fn is_managed(&self, model: &Model<'_>, unit: UnitId) -> bool {
         let is_left_alone =
             |it: Running| it.condition == Condition::Blocked || model.nodes[it.node].in_maintenance;
@@ -235,6 +238,7 @@ impl ClusterState {
 
     /// Returns the current node of a primitive, or that of the first running member of a group. Returns `None` for a
     /// clone.
+    #[inline]
     pub(super) fn node_of(&self, model: &Model<'_>, unit: UnitId) -> Option<NodeId> {
         match &model.units[unit].kind {
             UnitKind::Primitive => self.running[unit].map(|it| it.node),
@@ -292,7 +296,7 @@ impl ClusterState {
             return;
         }
 
-        let mut found: BTreeMap<usize, Vec<Option<Running>>> = BTreeMap::new();
+        let mut found: HashMap<usize, Vec<Option<Running>>> = HashMap::default();
         for instance in instances {
             let Some(node) = self.node_of(model, *instance) else {
                 continue;
@@ -312,7 +316,7 @@ impl ClusterState {
             }
         }
 
-        let mut found = found.into_values();
+        let mut found = values_in_key_order(found);
         for instance in instances {
             let states = found.next().unwrap_or_default();
             for (at, leaf) in model.leaves(*instance).iter().copied().enumerate() {

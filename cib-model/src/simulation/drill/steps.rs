@@ -1,12 +1,14 @@
 //! Records the operations that agents run over all transitions, and combines them into actions such as a restart or a move.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use super::index::{PerUnit, UnitId};
 use crate::simulation::drill::model::{Model, MultipleActive, Unit};
 use crate::simulation::drill::outcome::InstanceRole;
 use crate::simulation::drill::state::{ClusterState, Condition, Running, StrayKind};
 use crate::simulation::drill::transition::{RestartReason, Transition};
+use crate::text::hash::HashMap;
+use crate::text::sort::SortedGroups;
 
 /// An action of the cluster on one resource.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -97,9 +99,9 @@ struct Step<'v> {
 #[derive(Debug, Default)]
 pub(super) struct Steps<'v> {
     /// The operations in their order, by primitive and unique instance.
-    by_resource: BTreeMap<InstanceName<'v>, Vec<Step<'v>>>,
+    by_resource: SortedGroups<InstanceName<'v>, Step<'v>>,
     /// The units that restart in the first transition because their node is unfenced, with the device.
-    pub(super) unfenced_by: BTreeMap<UnitId, &'v str>,
+    pub(super) unfenced_by: HashMap<UnitId, &'v str>,
     /// The number of recorded transitions.
     transitions: usize,
 }
@@ -119,13 +121,16 @@ impl<'v> Steps<'v> {
         node: &'v str,
         trigger: Trigger<'v>,
     ) {
-        self.by_resource.entry(name).or_default().push(Step {
-            kind,
-            node,
-            target: None,
-            trigger,
-            transition: self.transitions,
-        });
+        self.by_resource.push(
+            name,
+            Step {
+                kind,
+                node,
+                target: None,
+                trigger,
+                transition: self.transitions,
+            },
+        );
     }
 
     pub(super) fn add_stop(
@@ -205,13 +210,16 @@ impl<'v> Steps<'v> {
                     self.add_in_place(name, node_name(new), (old, new));
                 }
                 (Some(old), Some(new)) if transition.migrates(model, index, old) => {
-                    self.by_resource.entry(name).or_default().push(Step {
-                        kind: ActionKind::Migrate,
-                        node: node_name(old),
-                        target: Some(node_name(new)),
-                        trigger,
-                        transition: self.transitions,
-                    });
+                    self.by_resource.push(
+                        name,
+                        Step {
+                            kind: ActionKind::Migrate,
+                            node: node_name(old),
+                            target: Some(node_name(new)),
+                            trigger,
+                            transition: self.transitions,
+                        },
+                    );
                 }
                 _ => {
                     if let Some(old) = old {

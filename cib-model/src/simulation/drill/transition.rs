@@ -7,7 +7,7 @@ pub(super) mod restart_cause;
 mod restarts;
 pub(super) mod traced;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use log::TransitionLog;
 pub(super) use restarts::RestartReason;
@@ -19,6 +19,7 @@ use super::outcome::InstanceRole;
 use super::scheduler::{AssignmentCache, Decision, ScheduleError, Tracing, schedule};
 use super::state::{ClusterState, Condition, FencingCause, Running};
 use crate::cluster::{NoQuorumPolicy, OrderAction};
+use crate::text::hash::{HashMap, HashSet};
 use crate::value::{Role, Score};
 
 /// The maximum number of transitions before the cluster is considered never to settle.
@@ -53,7 +54,7 @@ pub(super) struct Transition {
     /// The restart reason of each instance, or `None` if it does not restart.
     pub(super) restarts: PerUnit<Option<RestartReason>>,
     pub(super) fenced: BTreeMap<NodeId, FencingCause>,
-    blockers: BTreeMap<UnitId, Blocker>,
+    blockers: HashMap<UnitId, Blocker>,
 }
 
 impl Transition {
@@ -132,7 +133,7 @@ fn execute_transition(
     let fenced = fencing::nodes_to_fence(model, state, decision);
     let mut actions = Actions {
         fenced: &fenced,
-        held: BTreeSet::new(),
+        held: HashSet::default(),
         model,
         state,
         nodes: &decision.nodes,
@@ -143,7 +144,7 @@ fn execute_transition(
             .iter()
             .map(|role| *role == InstanceRole::Promoted)
             .collect(),
-        blockers: BTreeMap::new(),
+        blockers: HashMap::default(),
     };
     actions.block_impossible();
     let restarts = loop {
@@ -198,10 +199,10 @@ struct Actions<'p, 'v> {
     roles: &'p PerUnit<InstanceRole>,
     fenced: &'p BTreeMap<NodeId, FencingCause>,
     /// The instances that cannot stop, because a blocked resource would have to stop first.
-    held: BTreeSet<UnitId>,
+    held: HashSet<UnitId>,
     starts: PerUnit<bool>,
     promotes: PerUnit<bool>,
-    blockers: BTreeMap<UnitId, Blocker>,
+    blockers: HashMap<UnitId, Blocker>,
 }
 
 impl Actions<'_, '_> {

@@ -1,6 +1,6 @@
 //! Simulates the steps of a plan: what each does, and what must run in the end.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use super::script::Step;
 use super::{PlanError, Planner, read};
@@ -10,7 +10,7 @@ use crate::simulation::diff::{Effects, checksum_of_cluster, sections};
 use crate::simulation::drill::InstanceRole;
 use crate::simulation::drill::reconfigure::Reconfiguration;
 use crate::text::shell_word;
-use crate::text::sort::StableSort as _;
+use crate::text::sort::{SortedGroups, StableSort as _};
 
 /// The maximum number of resources in one line of actions.
 const MAX_RESOURCES_PER_LINE: usize = 8;
@@ -77,13 +77,10 @@ impl Planner<'_> {
 
 /// Returns the lines that check the `announced` resources, if they run in the end.
 fn expectations(simulation: &Reconfiguration<'_, '_>, announced: &BTreeSet<String>) -> Vec<String> {
-    let mut roles: BTreeMap<&str, Vec<InstanceRole>> = BTreeMap::new();
+    let mut roles = SortedGroups::default();
     for instance in simulation.latest().initial_placement().instances {
         if instance.node.is_some() && announced.contains(instance.resource) {
-            roles
-                .entry(instance.resource)
-                .or_default()
-                .push(instance.role);
+            roles.push(instance.resource, instance.role);
         }
     }
 

@@ -1,11 +1,10 @@
 //! `operation-repeated`: operations that Pacemaker cannot distinguish
 
-use std::collections::BTreeMap;
-
 use cib_model::Span;
 use cib_model::change::Change;
 use cib_model::cib::{Attr, Operation};
 use cib_model::cluster::ResolvedPrimitive;
+use cib_model::internal::SortedGroups;
 use cib_model::value::Duration;
 use foldhash::{HashSet, HashSetExt as _};
 
@@ -70,13 +69,13 @@ fn check(cx: &mut Context<'_>) {
     let mut reported = HashSet::new();
     for primitive in cluster.primitives() {
         let operations = cluster.operations(primitive);
-        let mut groups: BTreeMap<_, Vec<&Operation<'_>>> = BTreeMap::new();
+        let mut groups = SortedGroups::default();
         for operation in operations
             .into_iter()
             .filter(|it| has_name_and_valid_interval(it))
         {
             let key = (operation.period(), operation.action());
-            groups.entry(key).or_default().push(operation);
+            groups.push(key, operation);
         }
 
         for ((interval, action), group) in groups {

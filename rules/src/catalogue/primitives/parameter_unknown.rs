@@ -10,7 +10,7 @@ use cib_model::cluster::{GivenParameter, ResolvedPrimitive};
 use cib_model::facts::{self, Agent, MetaKind};
 use cib_model::internal::newest_package_of_agent;
 use cib_model::text::prose_list;
-use foldhash::HashSet;
+use foldhash::{HashMap, HashSet};
 
 use crate::finding::{Finding, Subject, shell_safe_or};
 use crate::prelude::*;
@@ -115,7 +115,7 @@ fn check(cx: &mut Context<'_>) {
     }
 
     // Keyed by the span of the primitive.
-    let mut primitives = BTreeMap::new();
+    let mut primitives = HashMap::default();
     let mut valid_names = ValidNamesCache::default();
     for given in
         &cluster.given_parameters_where(|to, setting| is_unknown_parameter(to, setting.name))

@@ -9,6 +9,7 @@ use cib_model::internal::describe_lingering_bans;
 use cib_model::secrets::Secrets;
 use cib_rules::internal::{CoreCheck, Impact, ids, traits};
 use cib_rules::{Area, Category, Rule, Severity};
+use foldhash::HashMap;
 
 use super::NodeVerdict;
 use super::judge::Judge;
@@ -34,7 +35,7 @@ pub(crate) struct FencingFindings {
     /// The first clause of the first finding with which the check passes at risk, such as a fence race.
     pub(crate) risk: Option<String>,
     /// Each message ends with the id of its rule.
-    messages: BTreeMap<Scope, Vec<String>>,
+    messages: HashMap<Scope, Vec<String>>,
     /// The first of the messages about an expired ban, by the id of the device.
     lingering_bans: BTreeMap<String, String>,
 }
@@ -104,7 +105,7 @@ impl FencingFindings {
         let no_node_lacks_device = judge.no_node_lacks_device(&verdicts);
         let mut failures = Vec::new();
         let mut risk = None;
-        let mut messages: BTreeMap<_, Vec<String>> = BTreeMap::new();
+        let mut messages: HashMap<_, Vec<String>> = HashMap::default();
         let mut lingering_bans = BTreeMap::new();
         // `rule-expired` is about constraints, so its findings name no device.
         for device in cluster.fence_devices() {

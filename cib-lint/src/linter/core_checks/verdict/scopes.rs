@@ -22,6 +22,7 @@ use cib_model::{Cluster, Span};
 use cib_rules::Rule;
 use cib_rules::finding::{Finding, Label};
 use cib_rules::internal::{FencingEffect, traits};
+use foldhash::HashMap;
 
 /// Something on which the fencing of a node can depend.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -64,14 +65,14 @@ impl Scope {
 #[derive(Default)]
 pub(super) struct ScopeIndex {
     /// The device and target of each name in a host list or map.
-    entries: BTreeMap<Span, Scope>,
+    entries: HashMap<Span, Scope>,
     /// For `vm1` in the reversed pair `vm1:node1`, the target that was meant: `node1`. A rule may report only the first
     /// such pair of a list, so that one has the targets of all.
-    reversed: BTreeMap<Span, Vec<Scope>>,
+    reversed: HashMap<Span, Vec<Scope>>,
     /// The span and id of each device, by its start.
     devices: BTreeMap<u32, (Span, String)>,
     /// The name of each node.
-    nodes: BTreeMap<Span, String>,
+    nodes: HashMap<Span, String>,
     /// The span of each level, by its start.
     levels: BTreeMap<u32, Span>,
 }

@@ -1,7 +1,6 @@
 //! Counts the findings of a baseline that no longer occur.
 
-use std::collections::BTreeMap;
-
+use cib_model::internal::in_key_order;
 use cib_rules::Severity;
 use foldhash::HashMap;
 
@@ -24,7 +23,7 @@ pub(super) fn count(
     }
 
     // For each cluster and rule: the number of findings, and their lowest severity.
-    let mut surplus = BTreeMap::new();
+    let mut surplus = HashMap::default();
     for (index, cluster) in baseline.clusters.iter().enumerate() {
         for finding in cluster.findings.unmatched() {
             if cluster.removed.contains(&finding.id) {
@@ -85,7 +84,7 @@ pub(super) fn count(
                 .get(rule)
                 .is_some_and(|area| worst_new.get(&(cluster, *area)) < Some(&*severity))
     });
-    for ((cluster, _), (count, _)) in surplus {
+    for ((cluster, _), (count, _)) in in_key_order(surplus) {
         *solved.entry(cluster.unwrap_or_default()).or_default() += count;
     }
     solved

@@ -11,9 +11,8 @@
 
 mod candidates;
 
-use std::collections::BTreeMap;
-
 use candidates::{Candidate, Candidates, Cover, Standing};
+use cib_model::internal::in_key_order;
 use cib_model::secrets::Secrets;
 use cib_model::text::{prose_list, quote_value};
 use cib_model::{SourceFile, Span};
@@ -157,7 +156,7 @@ impl<'r> Comparison<'r> {
         let is_selected = results[0].outcome.status != Status::NotSelected;
         let worse = changes.worse();
         // One entry can cover many nodes.
-        let mut covered: BTreeMap<_, (Cover<'r>, Vec<String>)> = BTreeMap::new();
+        let mut covered: HashMap<_, (Cover<'r>, Vec<String>)> = HashMap::default();
         for node in &worse {
             if let Some(cover) = self.report_node(node, is_selected) {
                 let key = (node.decline, cover.rule, cover.excuse.clone());
@@ -165,7 +164,7 @@ impl<'r> Comparison<'r> {
                 names.push(node.new.node.clone());
             }
         }
-        for ((decline, ..), (cover, names)) in covered {
+        for ((decline, ..), (cover, names)) in in_key_order(covered) {
             let message = format!(
                 "after this change, {} {}",
                 quoted_names(&names),

@@ -68,7 +68,7 @@ impl<'v> Investigator<'_, 'v> {
         service: &Service<'v>,
         mut obstacles: Vec<(&'v str, Obstacle<'v>)>,
     ) -> Option<Explanation<'v>> {
-        obstacles.sort_by_cached_key(|(_, it)| it.key());
+        obstacles.stable_sort_by_cached_key(|(_, it)| it.key());
         let groups = obstacles.chunk_by(|one, other| one.1.key() == other.1.key());
         let mut clauses = groups
             .take(MAX_CLAUSES)

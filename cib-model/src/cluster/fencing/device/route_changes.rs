@@ -2,7 +2,7 @@
 //!
 //! The caller compares the plugs, and the endpoints with their selectors.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use super::arguments::is_passed_to_agent;
 use super::selectors::{SELECTORS, is_default_port};
@@ -13,6 +13,7 @@ use crate::facts::fence_parameters::hypervisor_parameters;
 use crate::facts::synonyms::parameter_synonyms;
 use crate::facts::{AgentParameter, ParameterKind, fence_routes};
 use crate::libvirt::daemon_changes::{Difference, compare_ssh_options, compare_uris};
+use crate::text::hash::HashMap;
 
 /// The values of `pcmk_host_argument` that pass the plug in the usual way, or not at all.
 const USUAL_ARGUMENTS: [&str; 4] = ["plug", "port", "domain", "none"];
@@ -142,7 +143,7 @@ fn deciding_settings<'c>(
     cluster: &Cluster<'c>,
     device: &FenceDevice<'c>,
     skips_endpoint: bool,
-) -> BTreeMap<String, Vec<Setting<'c>>> {
+) -> HashMap<String, Vec<Setting<'c>>> {
     let mut compared = Vec::from_iter(cluster.fixed_plug(device).map(|plug| plug.name));
     compared.extend(device.known.and_then(|agent| Some(agent.targets?.name)));
     if skips_endpoint {
@@ -163,7 +164,7 @@ fn deciding_settings<'c>(
     let has_session =
         ssh_options.is_some_and(|options| options.value.as_str().contains("///session"));
 
-    let mut settings: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    let mut settings: HashMap<_, Vec<_>> = HashMap::default();
     for setting in device.resource.parameters() {
         let name = usual_name(device, setting.name);
         let decides = match &*name {

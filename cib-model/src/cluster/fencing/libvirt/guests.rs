@@ -3,6 +3,7 @@
 use crate::cluster::{Cluster, FenceDevice};
 use crate::facts::Through;
 use crate::text::hash::HashSet;
+use crate::text::sort::StableSort as _;
 
 /// # libvirt: guests
 impl Cluster<'_> {
@@ -49,7 +50,7 @@ impl Cluster<'_> {
             })
             .map(|setting| format!("{}={}", setting.name, setting.value.as_str()))
             .collect();
-        passed.sort();
+        passed.stable_sort();
         format!("{} {}", device.agent(), passed.join("\n"))
     }
 }

@@ -1,9 +1,8 @@
 //! Parses `xml <...>`, which crm uses for elements that its syntax cannot express.
 
-use std::collections::HashSet;
-
 use crate::readers::crmsh::section::Section;
 use crate::readers::draft::SpannedText;
+use crate::text::hash::HashSet;
 use crate::text::{SourceFile, SyntaxError};
 use crate::xml::Document;
 

@@ -1,6 +1,6 @@
 //! Collects the tasks that concern the cluster, once for each host that runs them.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use super::conditions::Skip;
@@ -16,6 +16,7 @@ use crate::readers::draft::values::is_listed;
 use crate::readers::shell::includes::runs_other_script;
 use crate::readers::yaml::{self, Entry, Node};
 use crate::text::Span;
+use crate::text::hash::HashMap;
 
 /// The keys of a task that are evaluated here, or only describe it.
 const KEYWORDS: &str =
@@ -24,7 +25,7 @@ const KEYWORDS: &str =
 /// What each task does on the first host that runs it. One play can configure several clusters.
 #[derive(Default)]
 pub(super) struct FirstRuns {
-    by_offset: BTreeMap<u32, (String, BTreeSet<String>)>,
+    by_offset: HashMap<u32, (String, BTreeSet<String>)>,
     has_several_clusters: bool,
 }
 

@@ -1,6 +1,6 @@
 //! Finds the clusters of a repository: one for each playbook and inventory.
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeSet, VecDeque};
 use std::path::{Path, PathBuf};
 
 use super::Play;
@@ -15,6 +15,8 @@ use super::setups::Setups;
 use crate::cib::gap::Gap;
 use crate::readers::ansible::{self, is_role_file};
 use crate::readers::document::playbook;
+use crate::text::hash::HashMap;
+use crate::text::sort::{StableSort as _, values_in_key_order};
 use crate::text::{SourceFile, Span};
 
 /// The plays that configure a cluster.
@@ -98,7 +100,7 @@ impl FoundPlays {
             sources::candidates(repository, place, &Settings::read(repository, folder))
         };
 
-        let mut found: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        let mut found: HashMap<_, Vec<_>> = HashMap::default();
         let mut pending: VecDeque<_> = inventories
             .iter()
             .map(|sources| (sources, Setups::default()))
@@ -142,7 +144,7 @@ impl FoundPlays {
 
         // The other inventories are for other playbooks.
         let fits = |source: &SourceFile| Play::of(source).is_some_and(|play| play.fits_inventory);
-        for mut sources in found.into_values() {
+        for mut sources in values_in_key_order(found) {
             if sources.iter().any(fits) {
                 sources.retain(fits);
             }
@@ -184,7 +186,7 @@ impl Runner<'_> {
         for tasks in [&mut play.idle_tasks, &mut play.skipped_tasks] {
             tasks.retain(|task| !self.active_tasks.contains(&task.start()));
         }
-        play.definitions.sort_unstable();
+        play.definitions.stable_sort();
         play.definitions.dedup();
         let contents = play.contents();
 

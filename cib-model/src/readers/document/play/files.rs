@@ -1,6 +1,6 @@
 //! Parses the files that a play uses, and joins their texts.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
@@ -9,12 +9,13 @@ use super::repository::Repository;
 use super::variables::{Level, Variables};
 use crate::readers::draft::SpannedText;
 use crate::readers::yaml::{self, Node, Value};
+use crate::text::hash::HashMap;
 use crate::text::{SourceFile, Span};
 
 pub(super) struct Files<'r> {
     pub(super) repository: &'r Repository,
-    parsed: BTreeMap<PathBuf, Result<Rc<Node>, DoubtCause>>,
-    texts: BTreeMap<PathBuf, SpannedText>,
+    parsed: HashMap<PathBuf, Result<Rc<Node>, DoubtCause>>,
+    texts: HashMap<PathBuf, SpannedText>,
     /// The joined text, and the name and span of each file in it.
     pub(super) text: String,
     pub(super) parts: Vec<(String, Span)>,
@@ -27,8 +28,8 @@ impl<'r> Files<'r> {
     pub(super) fn new(repository: &'r Repository) -> Self {
         Self {
             repository,
-            parsed: BTreeMap::new(),
-            texts: BTreeMap::new(),
+            parsed: HashMap::default(),
+            texts: HashMap::default(),
             text: String::new(),
             parts: Vec::new(),
             sources: Vec::new(),

@@ -6,6 +6,7 @@ use super::repository::is_loaded;
 use super::runner::{Context, Runner};
 use crate::readers::draft::SpannedText;
 use crate::readers::yaml::Node;
+use crate::text::sort::StableSort as _;
 
 impl<'r> Runner<'r> {
     pub(super) fn included_file(
@@ -58,7 +59,7 @@ impl<'r> Runner<'r> {
             }));
         }
 
-        found.sort_unstable();
+        found.stable_sort();
         found.dedup();
         found
     }

@@ -15,6 +15,7 @@ use super::files::Files;
 use crate::readers::draft::SpannedText;
 use crate::readers::yaml::{Entry, Node};
 use crate::text::Span;
+use crate::text::hash::HashMap;
 
 /// The limit for groups within groups, which can form a cycle.
 const MAX_DEPTH: usize = 32;
@@ -26,7 +27,7 @@ pub(super) struct Inventory {
     groups: BTreeMap<String, Group>,
     host_variables: BTreeMap<String, Vec<Entry>>,
     /// The first mention of each host.
-    pub(super) host_spans: BTreeMap<String, Span>,
+    pub(super) host_spans: HashMap<String, Span>,
     /// A part of the inventory that was not read.
     unread: Option<Rc<Doubt>>,
     /// The inventory that results if Ansible gets the whole folder, and one of the further files.

@@ -1,7 +1,7 @@
 //! Visits the plays of a playbook in Ansible's order. `roles` and `tasks` continue below a play, and `cluster_tasks` collects the
 //! result.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
@@ -21,6 +21,7 @@ use super::variables::{Binding, Level, Variables};
 use crate::readers::ansible::{RoleCall, module};
 use crate::readers::draft::SpannedText;
 use crate::readers::yaml::Node;
+use crate::text::hash::HashMap;
 
 /// With more hosts in a play, the hosts count as unknown.
 const MAX_HOSTS: usize = 32;
@@ -49,7 +50,7 @@ pub(super) struct Runner<'r> {
     /// The files and roles that are being read. One that includes itself is not followed.
     open: Vec<PathBuf>,
     /// The variables that each host has from the inventory, for the playbooks of each folder.
-    inventory_variables: BTreeMap<(PathBuf, String), Variables>,
+    inventory_variables: HashMap<(PathBuf, String), Variables>,
     /// What tasks have set so far, in order.
     pub(super) facts: Vec<(Owner, Variables)>,
     /// The defaults and variables of roles that all tasks of the play see.
@@ -72,7 +73,7 @@ pub(super) struct Runner<'r> {
     /// The offsets of the tasks for the cluster that have run on any host.
     pub(super) active_tasks: BTreeSet<u32>,
     /// The handlers that certainly run if a task does, each with the conditions of that task.
-    pub(super) notified: BTreeMap<String, Vec<Rc<Node>>>,
+    pub(super) notified: HashMap<String, Vec<Rc<Node>>>,
 }
 
 /// What a task inherits from its play, role, blocks and includes.
@@ -146,7 +147,7 @@ impl<'r> Runner<'r> {
             folder: PathBuf::new(),
             pattern: String::new(),
             open: Vec::new(),
-            inventory_variables: BTreeMap::new(),
+            inventory_variables: HashMap::default(),
             facts: Vec::new(),
             role_variables: Variables::default(),
             imported_roles: BTreeSet::new(),
@@ -159,7 +160,7 @@ impl<'r> Runner<'r> {
             role_call: None,
             cluster_groups: BTreeSet::new(),
             active_tasks: BTreeSet::new(),
-            notified: BTreeMap::new(),
+            notified: HashMap::default(),
         }
     }
 

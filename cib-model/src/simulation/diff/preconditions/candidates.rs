@@ -1,6 +1,6 @@
 //! Lists the states that can keep a service from running, and ends each in a copy of the CIB.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use super::Precondition;
 use crate::cib::{Attr, AttributeSet, Cib, Expression, Node, NvPair, ScopedRule, TicketState};
@@ -8,6 +8,8 @@ use crate::cluster::{Cluster, FailureBan};
 use crate::simulation::diff::new_nodes::{absent_nodes, join};
 use crate::simulation::diff::normal_operation::overwrite;
 use crate::simulation::drill::model::setters::attribute_setter;
+use crate::text::hash::HashMap;
+use crate::text::sort::in_key_order;
 use crate::value::{Boolean, DateTime, Scalar as _, Score};
 
 /// A state that may be a precondition of an outage.
@@ -76,7 +78,7 @@ fn failures(cluster: &Cluster<'_>) -> Vec<Precondition> {
 
 /// Returns the attributes that a location rule tests, but that no node has and no resource sets.
 fn missing_attributes(old: &Cluster<'_>, new: &Cluster<'_>) -> Vec<Candidate> {
-    let mut values: BTreeMap<&str, Option<String>> = BTreeMap::new();
+    let mut values: HashMap<&str, Option<String>> = HashMap::default();
     for scoped in new.scoped_rules() {
         let ScopedRule::Location(rule, _) = scoped else {
             continue;
@@ -105,7 +107,7 @@ fn missing_attributes(old: &Cluster<'_>, new: &Cluster<'_>) -> Vec<Candidate> {
         state: Precondition::MissingAttribute(name.to_owned()),
         value,
     };
-    values.into_iter().map(candidate).collect()
+    in_key_order(values).into_iter().map(candidate).collect()
 }
 
 /// Returns a value with which a node escapes a ban, or matches a preference: `east` for `-inf: site ne east`.

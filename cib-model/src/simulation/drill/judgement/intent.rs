@@ -3,8 +3,6 @@
 //! A ban of `db` from `n2` is design. It is state if `crm resource move` or DRBD has written it, or if it depends on an
 //! attribute that an agent sets.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use crate::cib::{Attr, Condition, Location, Rule};
 use crate::cluster::Cluster;
 use crate::facts::left_by;
@@ -14,7 +12,7 @@ use crate::simulation::drill::model::setters::is_monitor_attribute;
 use crate::simulation::drill::model::{Model, ModelColocation};
 use crate::simulation::drill::outcome::InstanceRole;
 use crate::simulation::drill::state::ClusterState;
-use crate::text::hash::HashMap;
+use crate::text::hash::{HashMap, HashSet};
 use crate::value::{Role, Score};
 
 /// The reason why a resource is not meant to run on a node.
@@ -30,23 +28,23 @@ pub(super) struct Intent<'m, 'v> {
     model: &'m Model<'v>,
     /// The designed constraint that bans a unit from a node, for any role or for the promoted one. A finite negative
     /// score, such as -100, bans too, but is often meant as a preference.
-    bans: BTreeMap<(UnitId, NodeId, InstanceRole), &'v str>,
+    bans: HashMap<(UnitId, NodeId, InstanceRole), &'v str>,
     /// The first designed constraint that allows each unit on some node.
-    opt_ins: BTreeMap<UnitId, &'v str>,
+    opt_ins: HashMap<UnitId, &'v str>,
     /// The units that rules about a state place, so that a node without a score may have had one before.
-    placed_by_state: BTreeSet<UnitId>,
+    placed_by_state: HashSet<UnitId>,
     /// The connections and virtual machines of remote and guest nodes.
-    node_providers: BTreeSet<UnitId>,
+    node_providers: HashSet<UnitId>,
 }
 
 impl<'m, 'v> Intent<'m, 'v> {
     pub(super) fn new(model: &'m Model<'v>, cluster: &Cluster<'_>) -> Self {
         let mut intent = Self {
             model,
-            bans: BTreeMap::new(),
-            opt_ins: BTreeMap::new(),
-            placed_by_state: BTreeSet::new(),
-            node_providers: BTreeSet::new(),
+            bans: HashMap::default(),
+            opt_ins: HashMap::default(),
+            placed_by_state: HashSet::default(),
+            node_providers: HashSet::default(),
         };
         intent.add_locations(cluster);
 
@@ -106,7 +104,7 @@ impl<'m, 'v> Intent<'m, 'v> {
     ) -> Option<Exclusion<'v>> {
         let model = self.model;
         let mut pending = vec![(unit, role)];
-        let mut seen = BTreeSet::new();
+        let mut seen = HashSet::default();
         while let Some((unit, role)) = pending.pop() {
             if !seen.insert((unit, role)) {
                 continue;

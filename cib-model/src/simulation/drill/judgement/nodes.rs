@@ -1,12 +1,13 @@
 //! Judges whether a node can take over services.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use super::Judgement;
 use crate::simulation::drill::index::NodeId;
 use crate::simulation::drill::model::Model;
 use crate::simulation::drill::model::health::health_attributes;
 use crate::simulation::drill::state::NodeState;
+use crate::text::hash::HashMap;
 use crate::value::{Scalar as _, Score};
 
 impl<'v> Judgement<'_, 'v, '_> {
@@ -63,8 +64,8 @@ impl<'v> Judgement<'_, 'v, '_> {
 }
 
 /// Returns the resources that the health of each node bans. A finite score does so if no constraint outweighs it.
-pub(super) fn health_bans<'v>(model: &Model<'v>) -> BTreeMap<NodeId, BTreeSet<&'v str>> {
-    let mut bans: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
+pub(super) fn health_bans<'v>(model: &Model<'v>) -> HashMap<NodeId, BTreeSet<&'v str>> {
+    let mut bans: HashMap<_, BTreeSet<_>> = HashMap::default();
     for (unit, node, score) in &model.health {
         let unit = &model.units[*unit];
         let base = unit.base[*node].unwrap_or(Score::ZERO);

@@ -1,7 +1,5 @@
 //! Adds location, colocation and order constraints to the model.
 
-use std::collections::HashSet;
-
 use super::exclusive::ExclusiveNodes;
 use super::resources::UnitMap;
 use super::rules::RuleEvaluator;
@@ -12,6 +10,7 @@ use crate::cluster::{Cluster, ClusterResource, OrderAction, OrderKind, OrderedAc
 use crate::simulation::drill::index::{NodeId, PerUnit, UnitId};
 use crate::simulation::drill::model::Clock;
 use crate::simulation::drill::outcome::NotKnown;
+use crate::text::hash::HashSet;
 use crate::text::sort::StableSort as _;
 use crate::value::{Boolean, Role, Scalar as _, Score};
 
@@ -400,7 +399,7 @@ fn sort_colocations(model: &mut Model<'_>) {
 /// Adds the mandatory orderings. If two constraints order the same actions, only the first counts, even if it is
 /// optional.
 fn add_orderings<'v>(model: &mut Model<'v>, cluster: &'v Cluster<'_>, unit_map: &UnitMap) {
-    let mut seen = HashSet::new();
+    let mut seen = HashSet::default();
     let action = |ordered: &OrderedAction<'_, '_>| {
         let units = unit_map.get(&ordered.resource.at())?;
         let unit = *units.first()?;

@@ -1,7 +1,5 @@
 //! Adds nodes and resources to the model, expanding each clone into its instances.
 
-use std::collections::HashMap;
-
 use super::conditional::Meta;
 use super::{
     MAX_SCORES, Model, ModelNode, RecoveryOptions, Requirement, TargetRole, Unit, UnitKind,
@@ -13,6 +11,7 @@ use crate::simulation::drill::index::UnitId;
 use crate::simulation::drill::model::Clock;
 use crate::simulation::drill::outcome::NotKnown;
 use crate::simulation::drill::scores::Scores;
+use crate::text::hash::HashMap;
 use crate::value::{Boolean, Integer, Role, Scalar as _, Score};
 
 /// Maps each configured resource to its unit indexes: one, or one per instance inside a clone.
@@ -99,7 +98,7 @@ pub(super) fn add_resources<'v>(
         model,
         cluster,
         clock,
-        unit_map: UnitMap::new(),
+        unit_map: UnitMap::default(),
     };
 
     for resource in cluster.resources() {

@@ -1,7 +1,6 @@
 //! Evaluates the rules of location constraints for each node.
 
 use std::cell::{Cell, RefCell};
-use std::collections::HashMap;
 
 use super::resources::UnitMap;
 use super::setters::{self, AttributeSetter, ChangedValues};
@@ -15,6 +14,7 @@ use crate::cluster::{Cluster, ClusterNode};
 use crate::simulation::drill::index::{NodeId, PerNode};
 use crate::simulation::drill::model::Clock;
 use crate::simulation::drill::outcome::NotKnown;
+use crate::text::hash::HashMap;
 use crate::value::{Scalar as _, Score, Version};
 
 /// Evaluates rules against permanent node attributes and the transient ones in the status section.
@@ -60,7 +60,7 @@ impl<'v, 'c> RuleEvaluator<'v, 'c> {
         clock: Option<Clock>,
         origin: Option<&Cluster<'_>>,
     ) -> Self {
-        let mut transient = HashMap::new();
+        let mut transient = HashMap::default();
         for node in cluster.node_statuses() {
             for pair in node.transient_sets().flat_map(|set| &set.pairs) {
                 let name = pair

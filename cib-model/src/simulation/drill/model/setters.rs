@@ -1,10 +1,9 @@
 //! Finds resources that set a node attribute while they run. Moving one changes which nodes match a rule.
 
-use std::collections::HashMap;
-
 use super::resources::UnitMap;
 use crate::cluster::{Cluster, ResolvedPrimitive};
 use crate::simulation::drill::index::UnitId;
+use crate::text::hash::HashMap;
 use crate::value::{Integer, Scalar as _};
 
 /// The default attribute of `ping`.
@@ -106,7 +105,7 @@ pub(super) fn changed_values(origin: &Cluster<'_>, cluster: &Cluster<'_>) -> Cha
     });
     let stops_orphans = cluster.switched_off("stop-orphan-resources").is_none();
 
-    let mut changed = ChangedValues::new();
+    let mut changed = ChangedValues::default();
     for old in &before {
         let new = after.iter().find(|new| new.name == old.name);
         for node in cluster.nodes().unwrap_or_default() {

@@ -6,6 +6,7 @@ use super::{Reconfiguration, drill};
 use crate::cluster::Cluster;
 use crate::simulation::drill::outcome::NotKnown;
 use crate::simulation::drill::state::ClusterState;
+use crate::text::sort::in_key_order;
 
 /// The configurations by the number of steps that lead to them.
 pub(crate) type Configurations<'c> = BTreeMap<usize, Cluster<'c>>;
@@ -60,8 +61,7 @@ impl Checkpoint {
 impl<'v, 'c> Reconfiguration<'v, 'c> {
     pub(crate) fn save(&self, steps: usize, configurations: &Configurations<'c>) -> Checkpoint {
         let mut deferred = Vec::new();
-        let sorted: BTreeMap<_, _> = self.deferred.iter().collect();
-        for (&key, &definition) in sorted {
+        for (&key, &definition) in in_key_order(&self.deferred) {
             let mut all = configurations.iter();
             // The first configuration has no entry.
             let own = all.find(|(_, other)| std::ptr::eq(*other, definition));

@@ -2,6 +2,7 @@
 
 use super::Reconfiguration;
 use crate::simulation::drill::execution_order::ExecutionOrder;
+use crate::text::sort::StableSort as _;
 
 impl Reconfiguration<'_, '_> {
     /// Returns the position of each action of the latest change.
@@ -12,7 +13,7 @@ impl Reconfiguration<'_, '_> {
             .with(self.latest());
 
         let mut indexes: Vec<_> = (0..self.actions.len()).collect();
-        indexes.sort_by_cached_key(|at| {
+        indexes.stable_sort_by_cached_key(|at| {
             let action = &self.actions[*at];
             (
                 action.transition,

@@ -236,7 +236,7 @@ impl Scheduler<'_, '_> {
             nodes: Arc::clone(nodes),
             running: units.map(|it| state.running[*it]).collect(),
             promotion: promotion.map(|(key, score)| (*key, *score)).collect(),
-            bans: [&state.failed, &state.stopped, &state.locks].map(own),
+            bans: [own(&state.failed), own(&state.stopped), own(&state.locks)],
         }
     }
 

@@ -1,7 +1,6 @@
 //! Chooses which instances of a promotable clone to promote.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
 
 use super::propagate::Propagation;
 use super::trace::difference;
@@ -10,6 +9,7 @@ use crate::simulation::drill::index::{NodeId, PerNode, UnitId};
 use crate::simulation::drill::model::TargetRole;
 use crate::simulation::drill::outcome::InstanceRole;
 use crate::simulation::drill::release::Change;
+use crate::text::hash::HashMap;
 use crate::value::{Role, Score};
 
 impl Scheduler<'_, '_> {
@@ -109,7 +109,7 @@ impl Scheduler<'_, '_> {
         }
 
         self.add_colocated_priorities(clone, &mut candidates);
-        let priorities: BTreeMap<_, _> = candidates
+        let priorities: HashMap<_, _> = candidates
             .iter()
             .map(|(instance, _, score)| (*instance, *score))
             .collect();

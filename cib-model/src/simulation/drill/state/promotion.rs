@@ -84,9 +84,9 @@ impl ClusterState {
             return *score;
         }
 
+        let all = self.recorded_scores.range(on_any_node(name));
         let highest = |role: InstanceRole| {
-            let all = self.recorded_scores.range(on_any_node(name));
-            let alike = all.filter(|(_, (_, was))| *was == role);
+            let alike = all.clone().filter(|(_, (_, was))| *was == role);
             alike.map(|(_, (score, _))| *score).max()
         };
         let default = if is_promoted {
@@ -100,14 +100,14 @@ impl ClusterState {
         // A negative score is about the data of one instance.
         let known = highest(running.role).filter(|score| *score >= Score::ZERO);
         let usual = known.or(tried).unwrap_or(Score::new(default));
-        let best_replica = highest(InstanceRole::Unpromoted).unwrap_or(usual);
+        let best_replica = || highest(InstanceRole::Unpromoted).unwrap_or(usual);
         // Otherwise two instances would swap their scores with their roles, again and again.
         match recorded_scores {
             Some((own, _)) if is_promoted => usual.max(*own),
             Some((own, _)) => usual.min(*own),
-            None if is_promoted => usual.max(best_replica),
+            None if is_promoted => usual.max(best_replica()),
             // A new instance has no better data than those that were replicating.
-            None => best_replica,
+            None => best_replica(),
         }
     }
 }

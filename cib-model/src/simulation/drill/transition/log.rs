@@ -8,6 +8,7 @@ use crate::simulation::drill::index::{NodeId, PerUnit, UnitId, on_any_node};
 use crate::simulation::drill::model::{Model, UnitKind};
 use crate::simulation::drill::outcome::InstanceRole;
 use crate::simulation::drill::state::{ClusterState, FencingCause, Running};
+use crate::text::hash::HashSet;
 
 /// Identifies an instance on a node: the resource id, the instance number (unique clones only) and the node.
 type InstanceKey<'v> = (&'v str, Option<u32>, NodeId);
@@ -20,7 +21,7 @@ pub(in crate::simulation::drill) struct TransitionLog<'v> {
     /// The stopped instances, each with the outside cause of its restart, if any.
     stopped: BTreeMap<InstanceKey<'v>, Option<RestartCause>>,
     pub(in crate::simulation::drill) fenced: BTreeMap<NodeId, FencingCause>,
-    promoted: BTreeSet<InstanceKey<'v>>,
+    promoted: HashSet<InstanceKey<'v>>,
     /// The nodes on which each non-cloned resource was stopped.
     left: BTreeSet<(&'v str, NodeId)>,
     /// For each primitive that left a node without having failed, whether it always did so by live migration.

@@ -1,18 +1,17 @@
 //! Keeps what a transition has decided, so that a placement can be explained afterwards.
 
-use std::collections::BTreeMap;
-
 use super::{Blocker, RestartReason};
 use crate::simulation::drill::index::{PerUnit, UnitId};
 use crate::simulation::drill::model::Model;
 use crate::simulation::drill::scheduler::Decision;
+use crate::text::hash::HashMap;
 
 /// One transition of a traced simulation.
 #[derive(Debug)]
 pub(in crate::simulation::drill) struct TracedTransition<'v> {
     pub(in crate::simulation::drill) decision: Decision<'v>,
     /// The instances whose start or promotion was blocked, with the reasons.
-    pub(in crate::simulation::drill) blockers: BTreeMap<UnitId, Blocker>,
+    pub(in crate::simulation::drill) blockers: HashMap<UnitId, Blocker>,
     /// Marks the units that the transition changes, and all that are linked to a failed resource that it restarts.
     concerns: PerUnit<bool>,
 }
@@ -21,7 +20,7 @@ impl<'v> TracedTransition<'v> {
     pub(super) fn new(
         model: &Model<'v>,
         decision: Decision<'v>,
-        blockers: BTreeMap<UnitId, Blocker>,
+        blockers: HashMap<UnitId, Blocker>,
         changed: impl Iterator<Item = UnitId>,
         restarts: &PerUnit<Option<RestartReason>>,
     ) -> Self {

@@ -1,9 +1,8 @@
 //! `fencing-not-awaited`: a resource can start before a lost node is fenced
 
-use std::collections::HashSet;
-
 use cib_model::cib::{Attr, Resource};
 use cib_model::cluster::ResolvedPrimitive;
+use foldhash::HashSet;
 
 use crate::prelude::*;
 use crate::shared::single_node::is_single_node;

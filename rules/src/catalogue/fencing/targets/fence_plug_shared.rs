@@ -4,7 +4,7 @@ use cib_model::Cluster;
 use cib_model::cluster::{FenceDevice, Plug, host_name};
 use cib_model::facts::{FenceAgent, Through};
 use cib_model::internal::{
-    SwitchedMachine, disks_of, selectors, switched_machines, uses_reservations,
+    StableSort as _, SwitchedMachine, disks_of, selectors, switched_machines, uses_reservations,
 };
 use foldhash::{HashMap, HashMapExt as _};
 use std::cell::LazyCell;
@@ -191,7 +191,7 @@ fn check_keys(cx: &mut Context<'_>) {
 fn report_prefixes<'c>(cx: &mut Context<'c>, device: &FenceDevice<'c>) {
     let machines = switched_machines(cx.cluster, device);
     let mut plugs: Vec<_> = machines.iter().filter_map(SwitchedMachine::plug).collect();
-    plugs.sort_by_cached_key(|plug| plug.name.to_lowercase());
+    plugs.stable_sort_by_cached_key(|plug| plug.name.to_lowercase());
 
     for (short, long) in plugs.iter().zip(plugs.iter().skip(1)) {
         if short.name == long.name

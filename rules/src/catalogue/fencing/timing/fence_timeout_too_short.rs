@@ -1,11 +1,11 @@
 //! `fence-timeout-too-short`: a fence device may need more time than its timeout allows
 
-use std::collections::BTreeMap;
-
 use cib_model::Cluster;
 use cib_model::cib::Setting;
 use cib_model::cluster::{FenceDevice, RequestedAction};
+use cib_model::internal::values_in_key_order;
 use cib_model::value::{Duration, Scalar as _, Timeout};
+use foldhash::HashMap;
 
 use crate::prelude::*;
 use crate::shared::timeouts::{TimeoutAdvice, USUAL_FENCING_TIME, set_seconds};
@@ -73,7 +73,7 @@ pub(crate) const TRAITS: Traits = Traits {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let mut by_limit: BTreeMap<_, Finding> = BTreeMap::new();
+    let mut by_limit: HashMap<_, Finding> = HashMap::default();
     let mut advice = None;
     for device in cluster.fence_devices() {
         if let Some((finding, limit)) = check_minimum_timeout(cluster, device) {
@@ -104,7 +104,7 @@ fn check(cx: &mut Context<'_>) {
         }
     }
 
-    for finding in by_limit.into_values() {
+    for finding in values_in_key_order(by_limit) {
         cx.report(finding);
     }
 }

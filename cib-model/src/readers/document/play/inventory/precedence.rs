@@ -11,6 +11,7 @@ use crate::readers::document::play::expressions::unknown;
 use crate::readers::document::play::files::Files;
 use crate::readers::document::play::repository::{OF_INVENTORY, is_loaded};
 use crate::readers::document::play::variables::{Binding, Level, Variables};
+use crate::text::sort::StableSort as _;
 
 impl Inventory {
     /// Returns the variables of a host. `folder` is that of the playbook.
@@ -110,7 +111,7 @@ impl Inventory {
             let priority = priority.and_then(|entry| entry.value.as_str().parse::<i64>().ok());
             groups.push((group.depth, priority.unwrap_or(1), name.as_str()));
         }
-        groups.sort_unstable();
+        groups.stable_sort();
         groups.into_iter().map(|(.., name)| name).collect()
     }
 

@@ -1,12 +1,13 @@
 //! Bans resources from the nodes on which they have reached their migration threshold.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use crate::cluster::Cluster;
 use crate::simulation::drill::index::{NodeId, UnitId};
 use crate::simulation::drill::model::Model;
 use crate::simulation::drill::state::ClusterState;
 use crate::simulation::drill::state::strays::split_instance;
+use crate::text::hash::HashSet;
 use crate::value::Score;
 
 /// The fail counts that have not expired, by unit and node. An anonymous clone uses its first instance.
@@ -43,7 +44,7 @@ impl FailCounts {
     pub(super) fn add_bans(
         &self,
         model: &Model<'_>,
-        exempt: &BTreeSet<UnitId>,
+        exempt: &HashSet<UnitId>,
         state: &mut ClusterState,
     ) {
         let mut totals = self.0.clone();

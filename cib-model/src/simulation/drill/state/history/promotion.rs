@@ -1,7 +1,5 @@
 //! Reads the promotion scores of a running cluster, and the lack of them.
 
-use std::collections::BTreeSet;
-
 use crate::cluster::Cluster;
 use crate::cluster::replication::broken_replication;
 use crate::cluster::status::promotion_scores::promotion_scores;
@@ -9,6 +7,7 @@ use crate::simulation::drill::index::{NodeId, UnitId, on_any_node};
 use crate::simulation::drill::model::{Model, UnitKind};
 use crate::simulation::drill::outcome::InstanceRole;
 use crate::simulation::drill::state::{ClusterState, Condition};
+use crate::text::sort::sorted_unique;
 use crate::value::Score;
 
 /// The score that Pacemaker uses for an instance without one.
@@ -39,7 +38,7 @@ pub(in crate::simulation::drill) fn apply_changed_scores(
     state: &mut ClusterState,
 ) {
     let [old, new] = clusters.map(|cluster| model.index_scores(&promotion_scores(cluster)));
-    let keys: BTreeSet<_> = old.keys().chain(new.keys()).collect();
+    let keys = sorted_unique(old.keys().chain(new.keys()));
     for key in keys.into_iter().filter(|key| old.get(key) != new.get(key)) {
         // Without a status, the other instances have assumed scores. Their permanent ones are comparable with this one.
         let peers: Vec<_> = state

@@ -1,7 +1,5 @@
 //! Derives the running resources and their failures from the operation history of each node.
 
-use std::collections::BTreeSet;
-
 use super::fail_counts::{FailCounts, counting_unit};
 use super::instances::free_instance;
 use super::{digests, locks};
@@ -15,6 +13,7 @@ use crate::simulation::drill::state::strays::split_instance;
 use crate::simulation::drill::state::{
     ClusterState, Condition, FencingCause, NodeState, Running, Stray, StrayKind,
 };
+use crate::text::hash::HashSet;
 use crate::value::DateTime;
 
 /// Applies the resource histories to a cluster state.
@@ -25,7 +24,7 @@ struct Reader<'r, 'v, 'c> {
     state: &'r mut ClusterState,
     counts: FailCounts,
     /// The units whose migration threshold does not apply, because a failure was ignored.
-    exempt: BTreeSet<UnitId>,
+    exempt: HashSet<UnitId>,
     /// The containers that restart because a resource in them has failed.
     to_restart: Vec<UnitId>,
     /// The migrations that involve a second node: the unit, that node, and the progress.
@@ -107,7 +106,7 @@ impl<'r, 'v, 'c> Reader<'r, 'v, 'c> {
             histories,
             state,
             counts: FailCounts::read(model, cluster),
-            exempt: BTreeSet::new(),
+            exempt: HashSet::default(),
             to_restart: Vec::new(),
             migrations: Vec::new(),
         }
