@@ -257,6 +257,7 @@ pub(crate) fn mentions_program(text: &str) -> bool {
     ["pcs", "crm"]
         .into_iter()
         .chain(tools::names())
+        .filter(|name| text.contains(name))
         .any(|name| text.match_indices(name).any(ends_word))
 }
 

@@ -154,10 +154,14 @@ pub(crate) fn has_control_tags(text: &str) -> bool {
 pub(crate) fn placeholder_length(text: &str) -> Option<usize> {
     /// Without a limit, a line of placeholders that are never closed takes quadratic time.
     const MAX_LENGTH: usize = 1000;
-    let brackets = [("{{", b"}}"), ("<%", b"%>")];
-    if let Some((_, closing)) = brackets.iter().find(|(it, _)| text.starts_with(it)) {
+    let closing = match text.as_bytes() {
+        [b'{', b'{', ..] => Some(b"}}"),
+        [b'<', b'%', ..] => Some(b"%>"),
+        _ => None,
+    };
+    if let Some(closing) = closing {
         let mut pairs = text.as_bytes().windows(2).take(MAX_LENGTH);
-        return pairs.position(|it| it == *closing).map(|end| end + 2);
+        return pairs.position(|it| it == closing).map(|end| end + 2);
     }
 
     let mut depth = 0_usize;
