@@ -93,7 +93,7 @@ pub(crate) fn map<T: Sync, R: Send, W: FnMut(&T) -> R>(
 /// Calls `work` for each number below `count`, in a temporary thread pool. Returns false if the caller should work
 /// sequentially instead.
 ///
-/// It is not generic, because each copy of rayon's machinery takes half a second to compile.
+/// It is not generic, so that rayon's machinery is compiled only once.
 #[cfg(feature = "cli")]
 fn run_in_pool(threads: usize, count: usize, work: &(dyn Fn(usize) + Sync)) -> bool {
     // A pool thread that waits for nested work would start on further clusters, and keep them all in memory.

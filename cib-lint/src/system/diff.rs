@@ -49,13 +49,14 @@ fn without_color(before: &SourceFile, after: &SourceFile) -> String {
     );
     for hunk in similar::group_diff_ops(operations, 3) {
         text += &header(&hunk);
-        for change in hunk.iter().flat_map(|it| it.iter_changes(&old, &new)) {
-            let line = match change.new_index() {
-                Some(at) => &new[at],
-                None => change.value_ref(),
+        for change in hunk.iter().flat_map(|it| it.iter_changes(&was, &is)) {
+            let masked = match change.new_index() {
+                Some(at) => new.get(at),
+                None => change.old_index().and_then(|at| old.get(at)),
             };
-            text.extend([&change.tag().to_string(), line.as_str()]);
-            if !line.ends_with(['\n', '\r']) {
+            text += &change.tag().to_string();
+            text += masked.map_or("", String::as_str);
+            if !change.value().ends_with(['\n', '\r']) {
                 text += "\n\\ No newline at end of file\n";
             }
         }

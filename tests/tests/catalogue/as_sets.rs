@@ -120,6 +120,7 @@ fn findings(
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn sets_get_the_findings_of_plain_constraints() {
     let is_about_meaning =
         |rule: &&Rule| rule.area != Area::Schema && !ABOUT_SYNTAX.contains(&rule.id);

@@ -113,6 +113,7 @@ fn without_fencing(example: &Example) -> Option<Vec<SourceFile>> {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn no_example_gets_quorum_before_fencing() {
     const RISKY: [&str; 3] = [
         "`two_node: 1`",

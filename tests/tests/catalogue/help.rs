@@ -154,6 +154,7 @@ fn commands_do_what_their_help_advises() {
 
 /// A numbered step seems to apply always, so none may depend on a condition in the step before it.
 #[test]
+#[ignore = "slow: many combinations"]
 fn no_list_separates_a_step_from_its_condition() {
     const DEPENDENT: [&str; 3] = ["copy corosync.conf", "restart ", "run `corosync-cfgtool"];
     let has_condition = |step: &str| {

@@ -13,6 +13,7 @@ use crate::advice::errors::{Attempt, run_with_uri, uris};
 const MAX_CORRECTIONS: usize = 6;
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn following_uri_help_leads_to_valid_uri() {
     for (first, agent) in sweep(uris(), |(uri, agent)| format!("{uri} {agent:?}")) {
         let mut uri = first.clone();

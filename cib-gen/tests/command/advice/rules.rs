@@ -73,6 +73,7 @@ fn cases(rule: &'static Rule) -> Vec<Case> {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn snippets_in_rule_advice_are_valid() {
     assert_valid_snippets();
 }

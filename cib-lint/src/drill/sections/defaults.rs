@@ -20,7 +20,7 @@ pub(super) fn notes(report: &DrillReport) -> Vec<String> {
     for harm in results.flat_map(|result| &result.harms) {
         if let Some(setting) = harm.unset
             && report
-                .service(harm.subject.as_str())
+                .service(&harm.subject)
                 .is_some_and(|service| !service.is_fence_device)
         {
             by_setting.push(setting, harm.subject.as_str());

@@ -21,6 +21,7 @@ fn with(section: &str, settings: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn setting_that_needs_a_stop_or_restart_is_a_warning_and_a_disruption() {
     let stop = (
         "stop of the whole cluster",

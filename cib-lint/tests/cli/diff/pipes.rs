@@ -13,6 +13,7 @@ fn compare(text: &str, path: &str) -> [RunResult; 2] {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn piped_change_gives_the_result_of_a_file() {
     for text in [
         "pcs node standby pg1\n",

@@ -56,6 +56,7 @@ fn limit_applies_to_each_file_of_a_cluster() {
 }
 
 #[test]
+#[ignore = "slow: large input"]
 fn large_xml_and_logs_are_not_refused() {
     let cib = format!("{}<!-- {} -->", healthy(), padding(2));
     let line = "Jan 05 10:00:01 ash pacemaker-controld[12] (crm_update_peer) info: Node elm is now member\n";

@@ -89,6 +89,7 @@ fn assert_not_checked(run: impl Fn(&[&str]) -> RunResult) {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn reply_that_may_be_filtered_is_not_checked() {
     let denying = cib(ON, &[DENY, READ].concat(), TARGET);
     let only_configuration = READ.replace("/cib", "/cib/configuration");

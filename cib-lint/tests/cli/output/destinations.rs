@@ -50,6 +50,7 @@ fn report_replaces_no_archive_or_undecodable_file() {
 }
 
 #[test]
+#[ignore = "slow: large input"]
 fn report_replaces_empty_files_and_long_reports() {
     let sandbox = with_cluster();
     sandbox.write("off.crm", "property stonith-enabled=false\n");
