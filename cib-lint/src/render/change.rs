@@ -2,6 +2,7 @@
 
 mod headline;
 
+#[cfg(feature = "cli")]
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 
