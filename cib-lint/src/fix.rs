@@ -1,10 +1,13 @@
 //! Applies the fixes of findings to a text until none is left. Does no I/O.
 //!
 //! Each of the `rounds` takes a `candidate` for each finding, selects those without `overlap`, and has `verify` try them on
-//! a copy, if necessary together with the fixes of the findings that they leave `uncovered`.
+//! a copy, if necessary together with the fixes of the findings that they leave `uncovered`. If they fail, `bisection` finds the
+//! cause. The accepted copy is the original of the next round. `offers` runs the same rounds for a report, and keeps only the refusals.
 
 mod attempt;
+mod bisection;
 mod candidate;
+mod files;
 mod offers;
 mod overlap;
 mod rounds;
@@ -18,11 +21,12 @@ use cib_model::input::{FileKind, Translation};
 use cib_model::internal::is_editable;
 use cib_model::secrets::Secrets;
 use cib_rules::Safety;
+use files::{load, related_files, with_related};
 use foldhash::HashMap;
 use offers::Refusals;
-use rounds::{Outcome, Rounds, analyse, with_related};
+use rounds::{Outcome, Rounds};
 
-use crate::linter::Linter;
+use crate::linter::{Detail, LintOptions, Linter};
 use crate::report::effect::Effect;
 use crate::report::{FileReport, Report};
 use crate::text::sanitize::plain;
@@ -127,14 +131,23 @@ impl Linter {
         files: impl IntoIterator<Item = &'f SourceFile>,
         least: Safety,
     ) -> Result<Fixed, FixError> {
+        self.fix_with_detail(source, files, least, Detail::All)
+    }
+
+    /// Like [`fix_in_cluster`](Self::fix_in_cluster), for a caller that needs only this `detail` in [`Fixed::report`].
+    pub(crate) fn fix_with_detail<'f>(
+        &self,
+        source: &SourceFile,
+        files: impl IntoIterator<Item = &'f SourceFile>,
+        least: Safety,
+        detail: Detail,
+    ) -> Result<Fixed, FixError> {
         if !can_edit(source) {
             return Err(FixError::new(source));
         }
-        Ok(self.fix_beside(source, &related_files(source, files), least))
-    }
 
-    fn fix_beside(&self, source: &SourceFile, related: &[SourceFile], least: Safety) -> Fixed {
-        let unfixed = analyse(source, related, self);
+        let related = &related_files(source, files);
+        let unfixed = load(source, related, self);
         let rounds = Rounds::new(self, &unfixed, related, least);
         let Outcome {
             file,
@@ -146,10 +159,12 @@ impl Linter {
         let needs_commands = refused
             .iter()
             .any(|(_, reason)| *reason == FixRejection::NotLiteral);
-        let linter = if needs_commands { &rounds.linter } else { self };
+        let detail = if needs_commands { Detail::All } else { detail };
         let files = with_related(&file.source, related);
-        let analysed = FileKind::is_read_as_cib(source).then_some(&file);
-        let mut report = linter.report_of(&files, analysed);
+        let loaded = FileKind::is_read_as_cib(source).then_some(&file);
+        let mut report = self
+            .lint(&files, loaded, LintOptions::SUGGESTIONS.with_detail(detail))
+            .report;
         add_commands(&mut refused, &report.files[0]);
         Refusals::new(&refused).mark(&mut report.files[0]);
         mark_untried(&mut report, least);
@@ -176,27 +191,13 @@ impl Linter {
             };
             fixed.predicted_effect = effect;
         }
-        fixed
+        Ok(fixed)
     }
 }
 
 /// Returns whether a file is of a kind that fixes may change.
 pub(crate) fn can_edit(source: &SourceFile) -> bool {
     Translation::of(source).is_none_or(|translation| is_editable(source, &translation))
-}
-
-fn related_files<'f>(
-    source: &SourceFile,
-    files: impl IntoIterator<Item = &'f SourceFile>,
-) -> Vec<SourceFile> {
-    let (cibs, others): (Vec<_>, Vec<_>) = files
-        .into_iter()
-        .partition(|file| FileKind::is_read_as_cib(file));
-    // Nothing tells to which of several CIBs the other files belong.
-    if !FileKind::is_read_as_cib(source) || cibs.len() > 1 {
-        return Vec::new();
-    }
-    others.into_iter().cloned().collect()
 }
 
 /// Copies the command and its effect from the finding of each fix that needs an edit by hand.

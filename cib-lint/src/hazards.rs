@@ -29,7 +29,7 @@ use crate::compare::services::Services;
 use crate::compare::side::{NewSide, Side};
 use crate::compare::{CompareError, Consequence, ConsequenceKind, DiffReport, build};
 use crate::linter::Linter;
-use crate::linter::analysis::AnalysedFile;
+use crate::linter::analysis::LoadedFile;
 
 /// The gate of a program that has chosen the fencing delays itself, so that another survivor is no harm, but a race is.
 const ANY_PROGRAM: ChangeGate = ChangeGate::Merge(StatedDelays::One);
@@ -222,7 +222,7 @@ impl ChangeReview {
     /// Reviews a fix of an XML file. `diff` is the comparison of both with [`FailoverCheck::AllChanges`], if there is one
     /// already: a fix can also put an option or an attribute into effect.
     pub(crate) fn of_fix(
-        [old, new]: [&AnalysedFile; 2],
+        [old, new]: [&LoadedFile; 2],
         related: &[SourceFile],
         diff: Option<Diff>,
         gate: ChangeGate,
@@ -238,7 +238,7 @@ impl ChangeReview {
 
         let sources = [old, new].map(|file| [slice::from_ref(&file.source), related].concat());
         let sources = sources.each_ref().map(Vec::as_slice);
-        build::load_analysed(
+        build::load_reusing(
             sources,
             [Some(old), Some(new)],
             NewSide::Change,

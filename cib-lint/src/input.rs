@@ -24,7 +24,7 @@ use cib_model::internal::is_program_source;
 use cib_model::xml::XmlRecovery;
 pub(crate) use note::Note;
 
-use crate::linter::{Linter, project};
+use crate::linter::{foreign_xml, project};
 use crate::report::not_checked::NotChecked;
 use crate::text::sanitize::plain;
 
@@ -205,16 +205,6 @@ fn describe_foreign_file(source: &SourceFile) -> Option<String> {
     if let Some(kind) = OtherFormat::of(source) {
         return Some(format!("{}; {}", kind.message(), kind.help()));
     }
-    // Linting a text looks for its secrets first, which takes long in a large log.
-    if !source.content().starts_with('<') {
-        return None;
-    }
-    let report = Linter::default().report_only(std::slice::from_ref(source));
-    let id = cib_rules::reading::FOREIGN_DOCUMENT.id;
-    let finding = report.findings().find(|finding| finding.rule.id == id);
-    finding.map(|finding| {
-        let help = finding.help.iter().map(String::as_str);
-        let words: Vec<_> = std::iter::once(&*finding.message).chain(help).collect();
-        plain(&words.join("; ")).into_owned()
-    })
+    let finding = foreign_xml(source)?;
+    Some(plain(&format!("{}; {}", finding.message, finding.help?)).into_owned())
 }

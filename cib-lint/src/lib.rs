@@ -86,7 +86,7 @@ mod text;
 pub use cib_model::SourceFile;
 pub use cib_rules::{Area, CoreCheck, Rule, Safety, Severity};
 pub use fix::{Attempt, FixEffect, FixError, FixRejection, Fixed};
-pub use linter::allow::Allow;
+pub use linter::allow::{Allow, Expiry};
 pub use linter::core_checks::CoreResult;
 pub use linter::core_checks::verdict::{Fenceability, NodeVerdict};
 pub use linter::project::{LoadError, Project};
@@ -94,6 +94,8 @@ pub use linter::review::Review;
 pub use linter::selector::{RuleSelector, UnknownChoice};
 pub use linter::suppress::baseline::{Baseline, BaselineError, InvalidBaseline};
 pub use linter::{Config, Linter};
+#[doc(hidden)]
+pub use linter::{Detail, LintOptions};
 pub use report::core_outcome::CoreOutcome;
 pub use report::core_status::Status as CoreStatus;
 pub use report::effect::{Effect, ServiceAction};

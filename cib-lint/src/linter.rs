@@ -1,13 +1,14 @@
 //! Runs the rules on source files and builds the report.
 //!
-//! [`clusters`] sorts the sources, [`loading`] or [`translated`] parses each CIB, and [`running`] calls the rules and orders the
-//! steps for one CIB. [`run`](crate::run) calls this module for each cluster, and then for the baselines and the previews.
+//! Every lint starts at [`Linter::lint`]. From there, [`clusters`] sorts the sources, [`loading`] or [`translated`] parses each
+//! CIB, and [`running`] calls the rules and orders the steps for one CIB. [`run`](crate::run) has the steps that follow.
 //!
 //! | module | contents |
 //! |---|---|
+//! | `options` | selects the steps that a caller needs |
 //! | `analysis` | a parsed CIB with the results of its rules, which the steps pass on |
 //! | `project` | loads a cluster for the other reports |
-//! | `diagnostic`, `found`, `survey` | one finding, all findings, and the other facts about a CIB, until they enter the review |
+//! | `diagnostic`, `cluster_findings`, `survey` | one finding, all findings, and the other facts about a CIB, until they enter the review |
 //! | `whole` | joins the crm files of one cluster |
 //! | `checks` | a team's own checks |
 //! | `trial` | applies edits to a copy, and defines what counts as harm |
@@ -29,6 +30,7 @@ mod causes;
     allow(dead_code, reason = "only the settings file defines checks")
 )]
 pub(crate) mod checks;
+mod cluster_findings;
 mod clusters;
 mod commands;
 pub(crate) mod config;
@@ -37,11 +39,10 @@ pub(crate) mod core_checks;
 pub(crate) mod diagnostic;
 mod document;
 mod fencing_first;
-mod found;
 pub(crate) mod known;
 mod loading;
+mod options;
 pub(crate) mod pairing;
-mod pass_options;
 mod periods;
 pub(crate) mod preview;
 pub(crate) mod project;
@@ -63,20 +64,18 @@ pub(crate) mod whole;
 
 use std::sync::OnceLock;
 
-use analysis::AnalysedFile;
+use analysis::LoadedFile;
 use cib_model::internal::Budget;
 use cib_model::{Cluster, SourceFile};
+use cib_rules::Rule;
 use cib_rules::finding::Finding;
-use cib_rules::{Rule, Severity};
 pub use config::Config;
 use diagnostic::Diagnostic;
 use foldhash::HashSet;
-use pass_options::PassOptions;
-use preview::Previews;
+pub use options::{Detail, LintOptions};
+pub(crate) use read_errors::foreign_xml;
 use review::Review;
 use threads::Processors;
-
-use crate::report::Report;
 
 type Diagnostics = Vec<Diagnostic>;
 
@@ -87,11 +86,6 @@ pub struct Linter {
     /// The ids of the rules in `config`.
     enabled: OnceLock<HashSet<&'static str>>,
     processors: Processors,
-    /// Whether only the location, severity and message of each finding are needed.
-    is_brief: bool,
-    previews: Previews,
-    /// Whether the caller shows no fix, so that none has to be tried.
-    shows_no_fixes: bool,
 }
 
 impl Linter {
@@ -110,47 +104,6 @@ impl Linter {
         self
     }
 
-    /// Skips the previews, and in large XML files the details of infos, for output that does not show them.
-    #[cfg(feature = "cli")]
-    pub(crate) fn without_details(mut self) -> Self {
-        self.is_brief = true;
-        self.with_previews(Previews::None)
-    }
-
-    /// Skips the verification of fixes, for a caller that shows none. This exists for cib-gen.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn without_fixes(mut self) -> Self {
-        self.shows_no_fixes = true;
-        self
-    }
-
-    /// Limits the work on suggestions to those that the output shows.
-    pub(crate) fn with_previews(mut self, previews: Previews) -> Self {
-        self.previews = previews;
-        self
-    }
-
-    /// Returns a linter with the same settings, for findings whose help is not shown.
-    pub(crate) fn without_previews(&self) -> Self {
-        Self::new(self.config.clone()).with_previews(Previews::None)
-    }
-
-    /// Returns whether the output shows the suggestion of a finding with this severity.
-    fn shows_remedy(&self, severity: Severity) -> bool {
-        self.previews == Previews::All
-            || (self.previews != Previews::None && severity > Severity::Info)
-    }
-
-    /// Returns whether the output shows the fix of a finding with this severity.
-    pub(crate) fn shows_fix(&self, severity: Severity) -> bool {
-        !self.shows_no_fixes && self.shows_remedy(severity)
-    }
-
-    pub(crate) fn is_brief(&self) -> bool {
-        self.is_brief
-    }
-
     pub(crate) fn is_enabled(&self, rule: &str) -> bool {
         let ids = || self.config.rules.iter().map(|own| own.id).collect();
         self.enabled.get_or_init(ids).contains(rule)
@@ -160,48 +113,33 @@ impl Linter {
         &self.config
     }
 
-    /// Returns the findings with their suggestions. This is quicker than a review, which also has causes and verdicts.
+    /// Runs the rules on some files, takes the further steps that `options` select, and applies the allows.
+    /// [`review`](Self::review) adds the steps of a whole [run](crate::run), and is what other programs should call.
+    ///
+    /// `loaded` is the CIB among the sources, if the caller keeps it for further steps.
     #[doc(hidden)]
-    pub fn report_only(&self, sources: &[SourceFile]) -> Report {
-        self.report_of(sources, self.analyse(sources).as_ref())
-    }
-
-    /// Like [`report_only`](Self::report_only). `analysed` is as in [`lint_analysed`](Self::lint_analysed).
-    pub(crate) fn report_of(
+    pub fn lint(
         &self,
         sources: &[SourceFile],
-        analysed: Option<&AnalysedFile>,
-    ) -> Report {
-        let mut review = self.lint_findings_only(sources, analysed);
-        review.add_previews(self.previews(&review, 0, sources, analysed));
-        review.report
-    }
-
-    /// Runs the rules, and applies the allows. The findings have their proposals, but no causes, and the nodes get no verdicts.
-    /// `analysed` is as in [`lint_analysed`](Self::lint_analysed).
-    pub(crate) fn lint_findings_only(
-        &self,
-        sources: &[SourceFile],
-        analysed: Option<&AnalysedFile>,
+        loaded: Option<&LoadedFile>,
+        options: LintOptions,
     ) -> Review {
-        let all = self.find_all(sources, analysed, PassOptions::ONLY_FINDINGS);
-        self.apply_settings(all, sources)
-    }
-
-    /// Runs the rules, links the causes, judges the nodes, and applies the allows. No suggestion or fix is tried yet.
-    pub(crate) fn lint_with_verdicts(&self, sources: &[SourceFile]) -> Review {
-        self.lint_analysed(sources, self.analyse(sources).as_ref())
-    }
-
-    /// Like [`lint_with_verdicts`](Self::lint_with_verdicts). `analysed` is the result of [`analyse`](Self::analyse) for
-    /// these sources.
-    pub(crate) fn lint_analysed(
-        &self,
-        sources: &[SourceFile],
-        analysed: Option<&AnalysedFile>,
-    ) -> Review {
-        let all = self.find_all(sources, analysed, PassOptions::REVIEW);
-        self.apply_settings(all, sources)
+        let loaded = loaded.cloned().or_else(|| self.load(sources));
+        let mut review = self.run_rules(sources, loaded.as_ref(), options);
+        if options.detail != Detail::Brief {
+            review.compute_fingerprints(sources);
+        }
+        self.apply_settings(&mut review, sources);
+        if options.tries_suggestions {
+            review.add_previews(self.previews(
+                &review,
+                0,
+                sources,
+                loaded.as_ref(),
+                options.detail,
+            ));
+        }
+        review
     }
 
     /// Returns what is left for trials in a cluster, after the rules and other work. [`Config::drill`] lifts the limit.

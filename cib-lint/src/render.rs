@@ -1,6 +1,7 @@
 //! The output formats of a lint report, one file for each.
 //!
 //! The formats for programs list every finding. Those for people and pull requests show a cause once, with its consequences.
+//! Each is one function of the review. Those that quote lines also take the sources, and HTML the reports about each cluster.
 //!
 //! ```
 //! use cib_lint::{Config, Linter, render};

@@ -1,9 +1,11 @@
 //! The steps of a lint of any number of clusters, in their order. The command, the library and the web page all go through [`Run`].
 //!
-//! 1. [`Run::lint`] has the [linter](crate::linter) run the rules, judge the nodes, compare the clusters with each other, and apply the allows.
+//! 1. [`Run::lint`] has the [linter](crate::linter) run the rules, judge the nodes, and apply the allows. It then compares the
+//!    clusters, for machines that two of them fence, and disks that two of them mount.
 //! 2. [`Run::apply_baseline`] sets the known findings aside. Without a baseline, the caller skips this step.
-//! 3. [`Run::finish`] previews the suggestions, verifies the fixes, and predicts the outages of the change. Its
-//!    result is final: the caller only writes it.
+//! 3. [`Run::finish`] tries the suggested commands and the fixes on a copy, within a budget. A help then gets its command and
+//!    effect, and a fix that `--fix` would reject becomes manual. If a baseline has the old files, the outages that `diff`
+//!    predicts are added. The result is final: the caller only writes it.
 
 mod cluster_table;
 mod files;
@@ -16,7 +18,8 @@ pub use library::ReviewedChange;
 pub(crate) use workers::{Step, Workers};
 
 use crate::change::{Predictions, harms, omission, predict};
-use crate::linter::analysis::{AnalysedFile, free_xml_trees};
+use crate::linter::LintOptions;
+use crate::linter::analysis::{LoadedFile, free_xml_trees};
 use crate::linter::review::Review;
 use crate::linter::review::plays::locate_in_parts;
 use crate::linter::shared_machines::{self, Linted};
@@ -30,7 +33,7 @@ pub(crate) struct Run<'r, W> {
     /// `None` until a baseline is applied.
     old_files: Option<OldFiles>,
     /// The CIB of a run with one job. With more, each step reads its CIB again, so that the memory does not grow with them.
-    analysed: Option<AnalysedFile>,
+    loaded: Option<LoadedFile>,
     workers: W,
 }
 
@@ -62,26 +65,27 @@ impl<'r, W: Workers> Run<'r, W> {
     /// Lints all jobs. `not_checked` has the input that the caller could not read, which the review lists first.
     pub(crate) fn lint(
         scopes: &'r [Scope<'r>],
-        jobs: &'r [Job<'r>],
+        jobs: &'r [Job],
         not_checked: Vec<NotChecked>,
         workers: W,
     ) -> Self {
         let results = workers.map(Step::Lint, jobs, |job| {
-            let linter = scopes[job.scope].linter;
-            workers.with_files(job.sources, || {
-                let analysed = linter.analyse(job.sources);
-                let review = linter.lint_analysed(job.sources, analysed.as_ref());
+            let Scope { linter, detail, .. } = scopes[job.scope];
+            let options = LintOptions::VERDICTS.with_detail(detail);
+            workers.with_files(&job.files, || {
+                let loaded = linter.load(&job.files);
+                let review = linter.lint(&job.files, loaded.as_ref(), options);
                 if jobs.len() == 1 {
-                    return (review, analysed);
+                    return (review, loaded);
                 }
-                free_xml_trees(job.sources);
+                free_xml_trees(&job.files);
                 (review, None)
             })
         });
-        let (mut reviews, mut analysed): (Vec<_>, Vec<_>) = results.into_iter().unzip();
+        let (mut reviews, mut loaded): (Vec<_>, Vec<_>) = results.into_iter().unzip();
         let linted = jobs.iter().zip(&mut reviews).map(|(job, review)| Linted {
             review,
-            sources: job.sources,
+            sources: &job.files,
             linter: scopes[job.scope].linter,
         });
         shared_machines::report(linted);
@@ -98,7 +102,7 @@ impl<'r, W: Workers> Run<'r, W> {
                 Some(unused) => unused.retain(|at| unused_here.binary_search(at).is_ok()),
                 first => *first = Some(unused_here),
             }
-            for source in job.sources {
+            for source in &job.files {
                 locate_in_parts(&mut own.not_checked, source);
             }
             for file in &mut own.report.files {
@@ -122,7 +126,7 @@ impl<'r, W: Workers> Run<'r, W> {
             review,
             files,
             old_files: None,
-            analysed: analysed.pop().flatten(),
+            loaded: loaded.pop().flatten(),
             workers,
         }
     }
@@ -164,7 +168,7 @@ impl<'r, W: Workers> Run<'r, W> {
     pub(crate) fn finish(mut self, options: ReportOptions) -> Finished<'r> {
         self.add_previews();
         self.verify_fixes();
-        self.analysed = None;
+        self.loaded = None;
         let predictions = self.old_files.take().map(|old| self.predict(old));
 
         if options.has_cluster_table {
@@ -190,10 +194,14 @@ impl<'r, W: Workers> Run<'r, W> {
     fn add_previews(&mut self) {
         let jobs = self.files.jobs();
         let previews = self.workers.map(Step::Preview, &jobs, |job| {
-            let analysed = self.analysed.as_ref();
-            let previews = job
-                .linter
-                .previews(&self.review, job.first_file, job.sources, analysed);
+            let loaded = self.loaded.as_ref();
+            let previews = job.linter.previews(
+                &self.review,
+                job.first_file,
+                job.sources,
+                loaded,
+                job.detail,
+            );
             self.end_step(job.sources);
             previews
         });
@@ -212,7 +220,8 @@ impl<'r, W: Workers> Run<'r, W> {
                     file,
                     source,
                     job.sources,
-                    self.analysed.as_ref(),
+                    self.loaded.as_ref(),
+                    job.detail,
                 );
                 refusals.extend(refused.map(|refused| (file, refused)));
             }

@@ -3,7 +3,9 @@
 pub(crate) mod agents;
 mod allows;
 mod checks;
+mod config;
 mod drill;
+mod error;
 pub(crate) mod files;
 mod keys;
 pub(crate) mod values;
@@ -13,12 +15,11 @@ pub(crate) mod weakening;
 use std::path::{Path, PathBuf};
 
 use checks::Standard;
-use cib_model::internal::{StableSort as _, special_space_in_toml};
-use cib_model::{SourceFile, Span};
+use cib_model::SourceFile;
+use cib_model::internal::StableSort as _;
 use cib_rules::{Rule, Severity};
-use files::SettingsFile;
-use toml::de::DeTable;
-use values::pattern;
+pub use error::SettingsError;
+use files::{ChainedFile, SettingsFile};
 pub(crate) use values::{exclusion, selector, severity};
 
 use crate::drill::known_case::KnownCase;
@@ -28,7 +29,6 @@ use crate::linter::config::system_time;
 use crate::linter::selector::RuleSelection;
 use crate::linter::selector::{OWN, RuleSelector};
 use crate::report::gate::Gate;
-use crate::text::sanitize::plain;
 
 /// A `cib-lint.toml`, with the files that it extends, and the own checks that they define or name.
 ///
@@ -63,20 +63,6 @@ pub struct Settings {
     pub(crate) chain: Vec<ChainedFile>,
 }
 
-/// A settings file that applies, with what it says about the files above it.
-#[derive(Debug)]
-#[cfg_attr(
-    not(feature = "cli"),
-    expect(dead_code, reason = "only the command searches folders")
-)]
-pub(crate) struct ChainedFile {
-    pub(crate) path: PathBuf,
-    /// Whether `extend` names a file. `None` if it is missing.
-    pub(crate) extends: Option<bool>,
-    /// The files that `skip` names.
-    pub(crate) skipped: Vec<PathBuf>,
-}
-
 /// The patterns of `exclude`, and the folder that they are relative to.
 #[derive(Debug, Default)]
 #[cfg_attr(
@@ -87,11 +73,6 @@ pub(crate) struct Exclusions {
     pub(crate) folder: PathBuf,
     pub(crate) patterns: Vec<String>,
 }
-
-/// An error in a settings file, or in a file that it names. An invalid setting is printed as `file:line:column: message`.
-#[derive(Debug, thiserror::Error)]
-#[error("{0}")]
-pub struct SettingsError(String);
 
 impl Settings {
     /// Reads and validates a settings file, with those that it extends. Read it once: the texts of its checks stay in memory
@@ -251,50 +232,4 @@ fn with_checks(mut select: Vec<RuleSelector>, checks: &[Check]) -> Vec<RuleSelec
         select.extend(RuleSelector::own(OWN));
     }
     select
-}
-
-/// Converts an error of the TOML parser, and replaces serde's terms with those of TOML.
-fn toml_error(source: &SourceFile, error: &toml::de::Error) -> SettingsError {
-    let range = error.span().unwrap_or_default();
-    if let Some(message) = special_space_in_toml(source.text(), range.start)
-        && DeTable::parse(source.text()).is_err()
-    {
-        return invalid_setting(source, &range, &message);
-    }
-
-    // Below a header such as `[[allow]]`, the key belongs to that table.
-    if source.text().get(range.clone()) == Some("extend") {
-        return invalid_setting(
-            source,
-            &range,
-            "write `extend` once, at the top of the file",
-        );
-    }
-
-    let message = error
-        .message()
-        .replace("invalid type: map", "invalid type: table")
-        .replace("expected a map", "expected a table")
-        .replace("expected a sequence", "expected an array");
-    invalid_setting(source, &range, &message)
-}
-
-fn span(range: &std::ops::Range<usize>) -> Span {
-    let at = |byte: usize| u32::try_from(byte).unwrap_or(u32::MAX);
-    Span::new(at(range.start), at(range.end))
-}
-
-fn invalid_setting(
-    source: &SourceFile,
-    range: &std::ops::Range<usize>,
-    message: &str,
-) -> SettingsError {
-    let start = source.position(span(range).start());
-    SettingsError(format!(
-        "{}:{}:{}: {}",
-        plain(source.name()),
-        start.line,
-        start.column,
-        plain(message.trim_end())
-    ))
 }

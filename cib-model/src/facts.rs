@@ -86,7 +86,8 @@ pub use pacemaker::options::{
 };
 pub use pacemaker::read_by::ReadBy;
 pub use pacemaker::retired::{
-    Retired, retired_agent_class, retired_fence_parameter, retired_option, retired_option_value,
+    Instead, Retired, retired_agent_class, retired_fence_parameter, retired_option,
+    retired_option_value,
 };
 pub(crate) use pacemaker::rules::date_parts;
 pub use pacemaker::rules::{DatePart, NodeAttribute, node_attributes};
@@ -300,8 +301,8 @@ pub struct OldMeta {
     pub deprecated: Version,
     /// The first release that no longer reads it.
     pub removed: Option<Version>,
-    /// The recommended alternative if there is no new name.
-    pub instead: Option<&'static str>,
+    /// The advice if there is no new name.
+    pub instead: Option<Instead>,
 }
 
 /// The kind of element that a meta-attribute belongs to.

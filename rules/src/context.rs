@@ -180,7 +180,7 @@ impl<'c> Context<'c> {
         let commands = Commands::new(self.cluster, Language::Xml);
         let unfencing = unfencing_devices(self.cluster);
         for finding in &mut self.findings {
-            finding.derive_fix(&commands);
+            finding.derive_fix(self.cluster, &commands);
             finding.derive_disturbance(self.cluster, &commands, &unfencing);
             finding.name_fixed_resource(self.cluster);
             finding.add_activation(self.cluster, self.companions, self.hosts);

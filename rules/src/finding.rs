@@ -321,8 +321,11 @@ impl Finding {
     #[must_use]
     pub(crate) fn did_you_mean(self, name: &str) -> Self {
         let span = self.primary.span;
-        self.help(format!("did you mean {}?", quote_value(name)))
-            .corrected_by(span, name)
+        self.help(Help::question(format!(
+            "did you mean {}?",
+            quote_value(name)
+        )))
+        .corrected_by(span, name)
     }
 }
 

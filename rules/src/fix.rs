@@ -14,6 +14,8 @@ pub struct Fix {
     pub safety: Safety,
     /// The text edits, sorted and without overlap.
     pub edits: Vec<Edit>,
+    /// Whether the title says where the fix applies. Otherwise the id of the edited resource is appended.
+    pub(crate) has_place_in_title: bool,
 }
 
 /// The risk of applying a fix, which decides whether it is applied automatically.
@@ -38,7 +40,15 @@ impl Fix {
             title: title.into(),
             safety,
             edits: edits.finish(),
+            has_place_in_title: false,
         }
+    }
+
+    /// Declares that the title already says where the fix applies.
+    #[must_use]
+    pub(crate) fn with_place_in_title(mut self) -> Self {
+        self.has_place_in_title = true;
+        self
     }
 }
 

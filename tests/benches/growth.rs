@@ -15,6 +15,7 @@ use cib_lint::{Config, Linter};
 use cib_model::text::Language;
 use cib_model::{SourceFile, facts};
 use cib_rules::Example;
+use cib_tests::lint::ReportOnly as _;
 use cib_tests::repeated::{self, Nodes};
 
 const COPIES: [usize; 2] = [250, 1_000];

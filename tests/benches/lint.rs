@@ -42,6 +42,8 @@ fn find_file(name: &str) -> Option<(PathBuf, SourceFile)> {
 
 /// Benchmarks for each of the five largest corpus files.
 mod large {
+    use cib_tests::lint::ReportOnly as _;
+
     use super::{
         Bencher, BytesCount, Config, Linter, ValidationReport, XmlError, find_file,
         largest_file_names, parse, tools,
@@ -103,6 +105,8 @@ mod large {
 
 /// Benchmarks for one pass over the whole corpus.
 mod corpus_of_all {
+    use cib_tests::lint::ReportOnly as _;
+
     use super::{Bencher, BytesCount, Config, Linter, SourceFile, files, parse};
 
     fn bench_each_file(bencher: Bencher<'_, '_>, work: impl Fn(&SourceFile) -> usize + Sync) {

@@ -1,5 +1,7 @@
 //! Reads the four checks and the result line at the end of a log, and compares them with the exit status.
 
+use crate::run::RunOutput;
+
 const CHECKS: [&str; 4] = ["fencing", "self-fencing", "connections", "quorum"];
 
 /// The starts of a result line, each with its exit status.
@@ -80,4 +82,31 @@ pub fn agrees(outcome: &str, status: i32, last_line: Option<&str>) -> bool {
     };
     status == expected
         && last_line.is_none_or(|line| starts.iter().any(|start| line.starts_with(start)))
+}
+
+impl RunOutput {
+    /// Returns stderr without the "not checked" notes that partial CIBs cause, the count of files, and the closing lines
+    /// with their helps.
+    pub fn other_messages(&self) -> String {
+        let is_unjudged = |line: &str| {
+            line.strip_prefix("cib-lint: ")
+                .is_some_and(|it| it.contains(": not checked: ") || it.contains(" fully"))
+        };
+        let is_help = |line: &str| {
+            let place = line
+                .split_once(": help: ")
+                .and_then(|(place, _)| place.rsplit_once(':'));
+            place.is_some_and(|(_, number)| number.parse::<u32>().is_ok())
+                || line.starts_with("for the other remedies, ")
+        };
+        self.stderr
+            .split_inclusive('\n')
+            .filter(|it| {
+                !is_unjudged(it)
+                    && !is_help(it)
+                    && check_line(it).is_none()
+                    && stated_status(it).is_none()
+            })
+            .collect()
+    }
 }

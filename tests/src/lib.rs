@@ -2,6 +2,9 @@
 //!
 //! Claims about Pacemaker must be checked against the real Pacemaker. This crate gives every test the means:
 //!
+//! - [`xml`]: builds a CIB and its parts.
+//! - [`text`]: assertions about a text, or the output of a program.
+//! - [`lint`]: a quick lint for tests that look only at findings.
 //! - [`tools`]: runs Pacemaker's offline tools, `xmllint` and cluster-glue's `stonith` on in-memory input.
 //! - [`boards`]: simulated IPMI and Redfish boards.
 //! - [`cases`]: the test cases of every rule.
@@ -62,6 +65,7 @@ pub mod extreme;
 pub mod instructions;
 pub mod large_cib;
 pub mod libvirt_host;
+pub mod lint;
 pub mod optimized;
 pub mod random;
 pub mod release;
@@ -70,7 +74,9 @@ pub mod repeated;
 pub mod run;
 pub mod sample_size;
 pub mod skip;
+pub mod text;
 pub mod tools;
+pub mod xml;
 
 pub use release::{pacemaker_release, pacemaker_version};
 // `Cargo.toml` explains why these are no dev-dependencies.

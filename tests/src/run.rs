@@ -5,7 +5,7 @@ use std::fs::File;
 use std::io::{self, Read as _, Seek as _, Write as _};
 use std::os::unix::process::{CommandExt as _, ExitStatusExt as _};
 use std::path::Path;
-use std::process::{Child, Command, ExitStatus, Stdio};
+use std::process::{Child, Command, ExitStatus, Output, Stdio};
 use std::thread;
 use std::time::{Duration, Instant};
 
@@ -29,6 +29,17 @@ pub struct RunOutput {
     pub stdout: String,
     /// The complete stderr, with invalid UTF-8 replaced by U+FFFD.
     pub stderr: String,
+}
+
+impl From<Output> for RunOutput {
+    /// Panics if a signal ended the program, or if its output is not UTF-8.
+    fn from(output: Output) -> Self {
+        Self {
+            code: output.status.code().unwrap(),
+            stdout: String::from_utf8(output.stdout).unwrap(),
+            stderr: String::from_utf8(output.stderr).unwrap(),
+        }
+    }
 }
 
 /// The reason why a program did not run to completion.

@@ -214,7 +214,7 @@ fn remove_targets(
     edits: &mut Edits<'_>,
 ) {
     let is_removed = |name: &str| nodes.iter().any(|node| node.eq_ignore_ascii_case(name));
-    for setting in cluster.parameters_of(device) {
+    for setting in device.parameters() {
         let list = setting.value.as_str();
         let (entries, separator) = match setting.name {
             "hostlist" => (host_domain_entries(list), ","),

@@ -415,7 +415,7 @@ pub(super) fn note_removed(cluster: &Cluster<'_>, devices: &[Device], notes: &mu
     let without = devices.iter();
     for device in without.filter(|device| device.parameter(DELAY).is_none()) {
         let waits = device.existing_device(cluster).is_some_and(|own| {
-            let delay = cluster.device_parameter(own, DELAY);
+            let delay = own.parameter(DELAY);
             let mut targets = device.targets.iter();
             delay.is_some()
                 && targets
@@ -434,7 +434,7 @@ pub(crate) fn current_delay(
     own: &FenceDevice<'_>,
     node: &str,
 ) -> Option<Duration> {
-    let setting = cluster.device_parameter(own, DELAY)?;
+    let setting = own.parameter(DELAY)?;
     let delays = cluster.fencing_delay(own, node);
     let whole = || Duration::read(setting.value.as_str()).ok();
     delays.map(|(base, _)| base).or_else(whole)
@@ -443,7 +443,7 @@ pub(crate) fn current_delay(
 /// Whether the user gave the device a `pcmk_delay_max`, which the merge keeps.
 fn has_random_delay(cluster: &Cluster<'_>, device: &Device) -> bool {
     let own = device.existing_device(cluster);
-    let most = own.and_then(|own| cluster.device_parameter(own, DELAY_MAX));
+    let most = own.and_then(|own| own.parameter(DELAY_MAX));
     let most = most.and_then(|most| Duration::read(most.value.as_str()).ok());
     most.is_some_and(|most| most > Duration::ZERO)
 }

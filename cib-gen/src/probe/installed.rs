@@ -198,7 +198,7 @@ impl<'c> Installed<'_, 'c> {
                 continue;
             }
 
-            let is_equal = match self.cluster.device_parameter(device, name) {
+            let is_equal = match device.parameter(name) {
                 Some(setting) => {
                     setting.is_hidden()
                         || parameter.is_equivalent_to(setting.value.as_str(), self.cluster.version)

@@ -114,7 +114,7 @@ fn complete(
 impl ExistingDevice<'_, '_> {
     /// Returns a copy of the specification with this device added, or the reason why it cannot be expressed.
     fn add_to_spec(&self, spec: &Spec, notes: &mut Vec<Note>) -> Result<Spec, String> {
-        if let Some(reason) = unpredictable_reason(self.device, self.cluster) {
+        if let Some(reason) = unpredictable_reason(self.device) {
             return Err(reason.to_owned());
         }
         // Only a draft has the evident meaning, because the user must confirm it.
@@ -244,7 +244,7 @@ impl ExistingDevice<'_, '_> {
 
     /// Returns the device's extra parameters, and the names of the secret ones, which are omitted.
     fn parameters(&self, uri: &str) -> (Vec<(String, String)>, Vec<String>) {
-        let mut settings = self.cluster.parameters_of(self.device);
+        let mut settings = self.device.parameters().to_vec();
         settings.retain(|setting| {
             !way::is_in_uri(uri, self.agent, setting)
                 && !ssh_options::are_generated(setting.value.as_str())
@@ -342,14 +342,14 @@ fn common_random_delay(spec: &Spec, cluster: &Cluster<'_>) -> Option<String> {
                 .skip(1)
                 .any(|(name, _)| name == device.id())
         };
-        let has_no_delay = cluster.device_parameter(device, DELAY_MAX).is_none();
+        let has_no_delay = device.parameter(DELAY_MAX).is_none();
         if !keeps_usual || (has_no_delay && cluster.levels_with(device).iter().any(continues_level))
         {
             continue;
         }
 
-        let own = cluster.device_parameter(device, DELAY_MAX)?.value.as_str();
-        let has_base = cluster.device_parameter(device, DELAY).is_some();
+        let own = device.parameter(DELAY_MAX)?.value.as_str();
+        let has_base = device.parameter(DELAY).is_some();
         if has_base || longest.is_some_and(|other| other != own) {
             return None;
         }

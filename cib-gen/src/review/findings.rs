@@ -3,7 +3,9 @@
 
 use cib_lint::compare::DiffReport;
 use cib_lint::hazards::{Hazard, HazardKind};
-use cib_lint::{Area, Config, CoreStatus, FileReport, Linter, ReportedFinding, Rule, Severity};
+use cib_lint::{
+    Area, Config, CoreStatus, Detail, FileReport, Linter, ReportedFinding, Rule, Severity,
+};
 use cib_model::value::DateTime;
 use cib_model::{SourceFile, Version};
 use cib_rules::internal::{ids, traits};
@@ -58,7 +60,7 @@ pub(super) fn relevant_findings(
 ) -> Result<Vec<LintMessage>, Error> {
     let sources: Vec<_> = [result].into_iter().chain(related).cloned().collect();
     let linter = linter(Some(plan.version), now);
-    let review = linter.review(&sources);
+    let review = linter.review_with_detail(&sources, Detail::Commands);
     let mut checks = review.core_checks();
     checks.retain(|check| check.outcome.status == CoreStatus::Failed);
     let fails_check = |finding: &ReportedFinding| {
@@ -167,7 +169,13 @@ fn repeats_note(finding: &ReportedFinding, notes: &[Note]) -> bool {
 /// Returns the first schema violation of the base.
 #[cfg(feature = "cli")]
 pub(crate) fn first_schema_violation(base: &SourceFile) -> Option<LintMessage> {
-    let report = linter(None, None).report_only(std::slice::from_ref(base));
+    let report = linter(None, None)
+        .lint(
+            std::slice::from_ref(base),
+            None,
+            cib_lint::LintOptions::SUGGESTIONS,
+        )
+        .report;
     let mut findings = report
         .findings()
         .filter(|finding| finding.rule.area == Area::Schema && finding.severity == Severity::Error);
@@ -178,7 +186,7 @@ fn linter(pacemaker: Option<Version>, now: Option<DateTime>) -> Linter {
     let mut config = Config::default();
     config.pacemaker = pacemaker;
     config.now = now;
-    Linter::new(config).without_fixes()
+    Linter::new(config)
 }
 
 fn to_message(finding: &ReportedFinding, file: Option<&FileReport>) -> LintMessage {

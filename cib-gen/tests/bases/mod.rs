@@ -17,6 +17,7 @@ use cib_gen::{
 use cib_lint::{Config, Linter, Severity};
 use cib_model::cluster::SplitOutcome;
 use cib_model::{Cluster, SourceFile, parse};
+use cib_tests::xml::CibXml;
 
 pub(crate) const URI: &str = "lxc+ssh://root@h/";
 
@@ -90,20 +91,15 @@ pub(crate) fn refused(base: &str, guests: &[&str]) -> (Problem, String) {
 
 /// Builds a CIB from the contents of `crm_config`, `nodes`, `resources` and `constraints`.
 pub(crate) fn cib([options, nodes, resources, constraints]: [&str; 4]) -> String {
-    let section = |tag, content: &str| match content {
-        "" => format!("<{tag}/>"),
-        content => format!("<{tag}>{content}</{tag}>"),
-    };
-    let sections = [
-        section("crm_config", options),
-        section("nodes", nodes),
-        section("resources", resources),
-        section("constraints", constraints),
-    ];
-    let sections = sections.concat();
-    cib_tests::release::downgrade(&format!(
-        r#"<cib validate-with="pacemaker-3.9" crm_feature_set="3.16.1" epoch="5" num_updates="7" admin_epoch="0"><configuration>{sections}</configuration><status/></cib>"#
-    ))
+    let cib = CibXml::default()
+        .attribute("crm_feature_set", "3.16.1")
+        .attribute("epoch", 5)
+        .attribute("num_updates", 7)
+        .section("crm_config", options)
+        .section("nodes", nodes)
+        .resources(resources)
+        .constraints(constraints);
+    cib_tests::release::downgrade(&cib.to_string())
 }
 
 pub(crate) fn option(set: &str, name: &str, value: &str) -> String {

@@ -11,6 +11,7 @@ use std::path::{Path, PathBuf};
 
 use cib_tests::run::{Invocation, RunOutput};
 use cib_tests::skip::skip_unless_required;
+use cib_tests::text::Assertions as _;
 use tempfile::TempDir;
 
 use crate::bases::{ban, cib, nodes, option};
@@ -106,7 +107,7 @@ fn note_names_the_private_backup() {
             ran.code == 0 && ran.stderr.contains(FIRST_BACKUP),
             "{lost}: {ran:?}"
         );
-        assert!(job.read("new.xml").contains(r#" epoch="6""#));
+        job.read("new.xml").assert_has(r#" epoch="6""#);
         assert_eq!(job.read(FIRST_BACKUP), old);
         assert_eq!(
             [job.mode(".cib-gen-backups"), job.mode(FIRST_BACKUP)],
@@ -154,7 +155,7 @@ fn keeps_the_last_twenty_and_those_of_other_files() {
     }
 
     assert_eq!(job.run(&cluster(&["a", "b"], DB, ""), &[]).code, 0);
-    assert!(job.read(&backup(21)).contains(WEB));
+    job.read(&backup(21)).assert_has(WEB);
     assert!(!job.path(&backup(1)).exists());
     for name in [&backup(2), others[0], others[1]] {
         assert_eq!(job.read(name), "older");
@@ -168,7 +169,7 @@ fn backup_lies_beside_the_target_of_a_link() {
     fs::rename(job.path("new.xml"), job.path("real/new.xml")).unwrap();
     symlink("real/new.xml", job.path("new.xml")).unwrap();
     assert_eq!(job.run(&cluster(&["a", "b"], DB, ""), &[]).code, 0);
-    assert!(job.read(&format!("real/{FIRST_BACKUP}")).contains(WEB));
+    job.read(&format!("real/{FIRST_BACKUP}")).assert_has(WEB);
     assert_eq!(job.file_count(), 2);
 }
 
@@ -180,7 +181,7 @@ fn file_stays_if_it_cannot_be_backed_up() {
         &job.run(&cluster(&["a", "b"], DB, ""), &[]),
         &["cannot keep a backup"],
     );
-    assert!(job.read("new.xml").contains(WEB));
+    job.read("new.xml").assert_has(WEB);
 }
 
 #[test]
@@ -241,9 +242,9 @@ fn lint_of_the_folder_ignores_backups() {
         let lint = Invocation::new(&cib_lint).args(["--no-config", "--format=concise", path]);
         lint.current_dir(job.0.path()).run().unwrap()
     };
-    assert!(lint(FIRST_BACKUP).stdout.contains("`web`"));
+    lint(FIRST_BACKUP).assert_stdout_has("`web`");
     fs::remove_file(job.path(".cib-gen-backups/.gitignore")).unwrap();
     let ran = lint(".");
     assert!(ran.code == 0 && !ran.stdout.contains("`web`"), "{ran:?}");
-    assert!(!ran.stderr.contains("backups"), "{ran:?}");
+    ran.assert_stderr_lacks("backups");
 }

@@ -3,6 +3,7 @@
 use cib_gen::{Agent, ClusterContext, Format, ReviewOptions, generate_reviewed};
 use cib_model::SourceFile;
 use cib_tests::run::Invocation;
+use cib_tests::text::Assertions as _;
 
 use crate::bases::{
     URI, cib, device, forced, merged, nodes, online, option, parsed_spec, reviewed, spec,
@@ -42,19 +43,14 @@ fn next_step_fits_the_run() {
         cib_gen(&[&["--base", "-", "--uri", URI], args].concat(), base).stderr
     };
     let first = stderr(&pair(""), &["--diff", "a", "b"]);
-    assert!(
-        first.contains("Before you apply this, install cluster-glue"),
-        "{first}"
-    );
+    first.assert_has("Before you apply this, install cluster-glue");
     let script = format!("\"$0\" --base - --uri {URI} a:vm-a b | cat");
     let piped = Invocation::new("sh")
         .args(["-c", &script, CIB_GEN])
         .stdin(&*merged(&pair(""), &["a", "b"]).document);
     let later = piped.run().unwrap().stderr;
-    assert!(
-        later.contains("`cib-lint fencing --live --probe`.\n") && !later.contains("cluster-glue"),
-        "{later}"
-    );
+    later.assert_has("`cib-lint fencing --live --probe`.\n");
+    later.assert_lacks("cluster-glue");
 }
 
 #[test]
@@ -75,10 +71,8 @@ fn refused_change_has_one_entry_for_its_node() {
         .lines()
         .filter(|line| line.contains("`c`") && !line.starts_with("  help"));
     assert_eq!(entries.count(), 1, "{stderr}");
-    assert!(
-        stderr.contains("refuses this change") && !stderr.contains("Before you apply"),
-        "{stderr}"
-    );
+    stderr.assert_has("refuses this change");
+    stderr.assert_lacks("Before you apply");
 }
 
 #[test]

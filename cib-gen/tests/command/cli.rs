@@ -4,6 +4,7 @@ use std::io::Read as _;
 use std::process::{Command, Stdio};
 
 use cib_tests::run::Invocation;
+use cib_tests::text::Assertions as _;
 
 use crate::common::{CIB_GEN, URI, cib_gen, generated};
 
@@ -70,7 +71,7 @@ fn format_crm_is_crmsh() {
             "",
         )
     };
-    assert!(run("crm").stdout.contains("\nprimitive "));
+    run("crm").assert_stdout_has("\nprimitive ");
     assert_eq!(run("crm").stdout, run("crmsh").stdout);
 }
 
@@ -79,7 +80,7 @@ fn help_and_version_succeed() {
     for flag in ["--help", "--version"] {
         let ran = cib_gen(&[flag], "");
         assert_eq!((ran.code, &*ran.stderr), (0, ""));
-        assert!(ran.stdout.contains("cib-gen"), "{ran:?}");
+        ran.assert_stdout_has("cib-gen");
     }
 }
 
@@ -174,12 +175,8 @@ fn rejects_unusable_uris_and_guests() {
 fn allow_insecure_accepts_tcp_with_warning() {
     let ran = cib_gen(&["--allow-insecure", "--uri", "lxc+tcp://h/", "a"], "");
     assert_eq!(ran.code, 0);
-    assert!(ran.stdout.contains("lxc+tcp://h/"), "{ran:?}");
-    assert!(
-        ran.stderr
-            .contains("warning: `lxc+tcp://h/` is not encrypted"),
-        "{ran:?}"
-    );
+    ran.assert_stdout_has("lxc+tcp://h/");
+    ran.assert_stderr_has("warning: `lxc+tcp://h/` is not encrypted");
 }
 
 #[test]
@@ -192,7 +189,7 @@ fn a_spec_is_read_from_a_file_or_from_stdin() {
     let from_file = cib_gen(&["--quiet", path.to_str().unwrap()], "");
     assert_eq!((from_file.code, &*from_file.stderr), (0, ""));
     for part in ["lxc+ssh://h1/", "qemu+ssh://h2/system", "value=\"b:vm-b\""] {
-        assert!(from_file.stdout.contains(part), "{from_file:?}");
+        from_file.assert_stdout_has(part);
     }
     assert_eq!(cib_gen(&["--quiet", "-"], spec), from_file);
 }
@@ -289,10 +286,10 @@ fn spec_from_recovers_specification() {
     let local = made.replace(URI, "lxc:///");
     let draft = cib_gen(&["spec", "--from", "-"], &local);
     assert_eq!(draft.stdout, expected.replace(URI, "lxc:///"));
-    assert!(draft.stderr.contains("is local"), "{draft:?}");
+    draft.assert_stderr_has("is local");
     // A subcommand's name takes precedence over a file with the same name.
     assert_fails(&["./spec"], "", &["cannot read ./spec"]);
-    assert!(generated(&["spec"], "").contains("\"fence-spec\""));
+    generated(&["spec"], "").assert_has("\"fence-spec\"");
 }
 
 #[test]
@@ -302,42 +299,28 @@ fn prints_notes_to_stderr() {
     assert_eq!(ran.code, 0);
     let expected = "note: fencing is now enabled: `stonith-enabled` was `false` in `x`\n\
                     warning: no fence device can fence `c`\n";
-    assert!(ran.stderr.starts_with(expected), "{}", ran.stderr);
+    ran.stderr.assert_starts(expected);
     // The device of the base fails the check of connections.
-    assert!(
-        ran.stderr.contains("(parameter-missing)") && !ran.stderr.contains("option-value-hidden")
-    );
+    ran.assert_stderr_has("(parameter-missing)");
+    ran.assert_stderr_lacks("option-value-hidden");
     let again = cib_gen(&args, &ran.stdout);
     assert_eq!(again.code, 0);
-    assert!(
-        again
-            .stderr
-            .contains("note: nothing to change: the configuration already has this fencing"),
-        "{again:?}"
-    );
+    again.assert_stderr_has("note: nothing to change: the configuration already has this fencing");
 }
 
 #[test]
 fn diff_shows_changes_and_redacts_secrets() {
     let diff = generated(&["--diff", "--base", "-", "a", "b"], BASE);
-    assert!(diff.starts_with("--- <stdin>\n+++ <stdin>\n@@ "), "{diff}");
-    assert!(
-        diff.contains("\n+      <primitive id=\"fence-a\""),
-        "{diff}"
-    );
-    assert!(diff.contains("name=\"passwd\" value=\"****\""), "{diff}");
-    assert!(
-        !diff.contains("hunter2") && !diff.contains("num_updates"),
-        "{diff}"
-    );
+    diff.assert_starts("--- <stdin>\n+++ <stdin>\n@@ ");
+    diff.assert_has("\n+      <primitive id=\"fence-a\"");
+    diff.assert_has("name=\"passwd\" value=\"****\"");
+    diff.assert_lacks("hunter2");
+    diff.assert_lacks("num_updates");
     let merged = generated(&["--base", "-", "a", "b"], BASE);
-    assert!(merged.contains("hunter2"));
+    merged.assert_has("hunter2");
     assert_eq!(generated(&["--diff", "--base", "-", "a", "b"], &merged), "");
     let fresh = generated(&["--diff", "a"], "");
-    assert!(
-        fresh.starts_with("--- /dev/null\n+++ generated\n"),
-        "{fresh}"
-    );
+    fresh.assert_starts("--- /dev/null\n+++ generated\n");
 }
 
 #[test]
@@ -355,13 +338,8 @@ fn colour_only_for_terminal_or_on_request() {
     assert!(!plain.stdout.contains('\u{1b}') && !plain.stderr.contains('\u{1b}'));
     assert_eq!(diff(&["--color", "never"]), plain);
     let painted = diff(&["--color", "always"]);
-    assert!(painted.stdout.contains("\u{1b}[32m+"), "{painted:?}");
-    assert!(
-        painted
-            .stderr
-            .contains("\u{1b}[1m\u{1b}[36mnote\u{1b}[0m: "),
-        "{painted:?}"
-    );
+    painted.assert_stdout_has("\u{1b}[32m+");
+    painted.assert_stderr_has("\u{1b}[1m\u{1b}[36mnote\u{1b}[0m: ");
 }
 
 #[test]
@@ -414,5 +392,5 @@ fn panic_prints_nothing_into_pipe() {
         ran.stderr.starts_with("internal error in cib-gen "),
         "{ran:?}"
     );
-    assert!(ran.stderr.contains("input: the running cluster"), "{ran:?}");
+    ran.assert_stderr_has("input: the running cluster");
 }

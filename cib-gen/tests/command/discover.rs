@@ -55,10 +55,8 @@ fn discovered_guests_equal_listed_guests() {
     let uuid = uuid.trim();
     let found = discover(&host, &["--discover", HOST, "--match", "d?", "--uuid"]);
     let pair = format!("value=\"db:{uuid}\"");
-    assert!(
-        found.stdout.contains(&pair) && !found.stdout.contains("web"),
-        "{found:?}"
-    );
+    found.assert_stdout_has(&pair);
+    found.assert_stdout_lacks("web");
 
     let both = discover(&host, &["--discover", HOST, "--discover", AGAIN]);
     refused(&both, &["`db` for node `db` exists on", HOST, AGAIN]);
@@ -125,11 +123,8 @@ fn discovered_hypervisors_fence_live_cluster() {
     let generated = generate(&["--uuid"]);
     assert_eq!(generated.code, 0, "{generated:?}");
     let said = "skipped domains that do not match a cluster node name: `printer`";
-    assert!(generated.stderr.contains(said), "{generated:?}");
-    assert!(
-        !generated.stderr.contains("no fence device can fence"),
-        "{generated:?}"
-    );
+    generated.assert_stderr_has(said);
+    generated.assert_stderr_lacks("no fence device can fence");
 
     // Each node is fenced by UUID, through its own host.
     cluster.configure(&generated.stdout).unwrap();
@@ -149,10 +144,7 @@ fn discovered_hypervisors_fence_live_cluster() {
     let generated = generate(&[]);
     let warning =
         "warning: skipped transient domains, which cannot be restarted once stopped: `a2`";
-    assert!(generated.stderr.contains(warning), "{generated:?}");
-    assert!(
-        generated.stderr.contains("no fence device can fence `a2`"),
-        "{generated:?}"
-    );
+    generated.assert_stderr_has(warning);
+    generated.assert_stderr_has("no fence device can fence `a2`");
     refused(&generate(&["a2:a2"]), &["`a2` for node `a2` is transient"]);
 }

@@ -36,11 +36,9 @@ fn draft_shows_both_readings_and_needs_an_edit() {
     for base in CROSSED.map(base) {
         let assumed = cib_gen(&["spec", "--uri", URI, "--base", "-"], &base);
         for ran in [draft(&base), assumed] {
-            assert!(ran.stdout.contains("\"NODE:vm1\""), "{ran:?}");
-            assert!(
-                ran.stderr.contains("`web1:vm1` if") && ran.stderr.contains("`web2:vm1` if"),
-                "{ran:?}"
-            );
+            ran.assert_stdout_has("\"NODE:vm1\"");
+            ran.assert_stderr_has("`web1:vm1` if");
+            ran.assert_stderr_has("`web2:vm1` if");
             refused(&adopt(&base, &ran.stdout), &["placeholder"]);
         }
     }
@@ -53,25 +51,16 @@ fn draft_withholds_a_domain_named_after_another_node() {
         ["st2", "web2:vm-web1", "web2"],
     ]);
     let ran = draft(&base);
-    assert!(
-        ran.stdout.contains("web1:DOMAIN") && ran.stdout.contains("web2:DOMAIN"),
-        "{ran:?}"
-    );
+    ran.assert_stdout_has("web1:DOMAIN");
+    ran.assert_stdout_has("web2:DOMAIN");
 
     // The devices stay with their nodes.
     let merged = adopt(&base, &spec(["web1:vm-web1", "web2:vm-web2"]));
-    assert!(
-        merged
-            .stdout
-            .contains(r#""st1-p0" name="hostlist" value="web1:vm-web1""#),
-        "{merged:?}"
-    );
+    merged.assert_stdout_has(r#""st1-p0" name="hostlist" value="web1:vm-web1""#);
     // Names can mislead, and this merge hides nothing.
     let merged = adopt(&base, &spec(["web1:vm-web2", "web2:vm-web1"]));
-    assert!(
-        merged.code == 0 && merged.stderr.contains("(fence-domain-of-another-node)"),
-        "{merged:?}"
-    );
+    assert_eq!(merged.code, 0, "{merged:?}");
+    merged.assert_stderr_has("(fence-domain-of-another-node)");
 }
 
 #[test]
@@ -90,7 +79,7 @@ fn merge_refuses_to_ban_from_a_doubtful_target() {
                         "from `web2`, and run",
                     ],
                 );
-                assert!(!ran.stderr.contains("--force"), "{ran:?}");
+                ran.assert_stderr_lacks("--force");
             }
         }
     }
@@ -100,12 +89,10 @@ fn merge_refuses_to_ban_from_a_doubtful_target() {
 fn corrected_pairs_merge() {
     for (index, devices) in CROSSED.into_iter().enumerate() {
         let ran = adopt(&base(devices), &spec(["web1:vm1", "web2:vm2"]));
-        assert!(ran.stderr.contains("2 of 2 nodes can be fenced"), "{ran:?}");
+        ran.assert_stderr_has("2 of 2 nodes can be fenced");
         assert_eq!(ran.stdout.matches("<primitive").count(), 2);
-        assert!(
-            ran.stdout.contains("web1:vm1") && ran.stdout.contains("web2:vm2"),
-            "{ran:?}"
-        );
+        ran.assert_stdout_has("web1:vm1");
+        ran.assert_stdout_has("web2:vm2");
 
         // If both devices show the mistake, they exchange their lists, and keep their bans.
         let first = format!(r#"rsc="{}" node="web1""#, devices[0][0]);
@@ -137,11 +124,11 @@ fn clear_target_gets_its_ban() {
     ] {
         let base = base(devices);
         let ran = draft(&base);
-        assert!(!ran.stderr.contains("warning"), "{ran:?}");
+        ran.assert_stderr_lacks("warning");
         let merged = adopt(&base, &ran.stdout);
         for ([id, ..], node) in devices.into_iter().zip(["web1", "web2"]) {
             let ban = format!(r#"rsc="{id}" node="{node}" score="-INFINITY""#);
-            assert!(merged.stdout.contains(&ban), "{merged:?}");
+            merged.assert_stdout_has(&ban);
         }
         assert_eq!(merged.stdout.matches("<rsc_location").count(), 2);
     }
@@ -154,10 +141,8 @@ fn delay_stays_with_the_machine_of_a_crossed_device() {
         let first_parameter = r#"<nvpair id="st-web2-p0""#;
         let base = base(devices).replace(first_parameter, &[delay, first_parameter].concat());
         let ran = adopt(&base, &spec(["web1:vm1", "web2:vm2"]));
-        assert!(
-            ran.stdout.contains(delay) && ran.stderr.contains("`web2` survives"),
-            "{ran:?}"
-        );
+        ran.assert_stdout_has(delay);
+        ran.assert_stderr_has("`web2` survives");
     }
 }
 
@@ -249,7 +234,7 @@ fn ban_from_a_witness_casts_no_doubt() {
     let devices = libvirt("st1", "web1:vm1") + r#"<primitive id="db" class="systemd" type="db"/>"#;
     let bans = ban("st1", "vote", "-INFINITY") + &ban("db", "vote", "-INFINITY");
     let base = cib([ON, &nodes(&["web1", "web2", "vote"]), &devices, &bans]);
-    assert!(draft(&base).stdout.contains("\"web1:vm1\""));
+    draft(&base).assert_stdout_has("\"web1:vm1\"");
 }
 
 #[test]
@@ -265,12 +250,7 @@ fn shared_ban_from_a_third_node_is_kept() {
         ("st2", "web2"),
         ("st2", "web3"),
     ] {
-        assert!(
-            merged
-                .stdout
-                .contains(&format!(r#"rsc="{id}" node="{node}""#)),
-            "{merged:?}"
-        );
+        merged.assert_stdout_has(&format!(r#"rsc="{id}" node="{node}""#));
     }
 }
 
@@ -284,14 +264,9 @@ fn name_of_a_domain_refuses_only_beside_another_ban() {
         adopt(&base, &spec(["web1", "web2:web1-clone"]))
     };
     let merged = merge("");
-    assert!(
-        merged.code == 0 && merged.stderr.contains("(fence-domain-of-another-node)"),
-        "{merged:?}"
-    );
-    assert!(
-        merged.stdout.contains(r#"rsc="st-web2" node="web2""#),
-        "{merged:?}"
-    );
+    assert_eq!(merged.code, 0, "{merged:?}");
+    merged.assert_stderr_has("(fence-domain-of-another-node)");
+    merged.assert_stdout_has(r#"rsc="st-web2" node="web2""#);
 
     refused(&merge("web1"), &["(gen/doubtful-target)"]);
 }

@@ -47,7 +47,7 @@ fn both_tools_count_the_nodes_of_corosync() {
         fs::write(&file, conf(names)).unwrap();
         let path = file.path().to_str().unwrap();
         let ran = cib_gen(&["--new", "--corosync", path, "--uri", URI, "a", "b"], "");
-        assert!(ran.stderr.contains(summary), "{ran:?}");
+        ran.assert_stderr_has(summary);
         assert_eq!(fencing_check(&ran.stdout, &conf(names)), status);
 
         // A base without nodes has never run, so nothing in it can be harmed.

@@ -7,6 +7,7 @@ use cib_lint::{Config, Linter, Severity};
 use cib_model::SourceFile;
 use cib_tests::run::RunOutput;
 use cib_tests::sample_size::sweep_size;
+use cib_tests::text::Assertions as _;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
@@ -70,7 +71,7 @@ fn warns_about_user_additions_on_every_run() {
     let off = r#"enabled="false""#;
     assert_warns(&base("", "", off, "", ""), "fence-device-without-monitor");
     let clean = merge(&merge(&base("", "", "", "", "")).stdout);
-    assert!(!clean.stderr.contains("warning"), "{clean:?}");
+    clean.assert_stderr_lacks("warning");
 }
 
 #[test]
@@ -116,56 +117,42 @@ fn reports_quorum_findings_with_location() {
         "warning: `two_node` is not set: if either node fails, the other loses quorum (two-node-missing); `a`, `b` cannot be fenced\n --> <stdin>:16:1\n  help: set `two_node: 1` in the `quorum` section; then copy corosync.conf to all nodes, and run `corosync-cfgtool -R`\n"
     );
     let told = beside(&without_addresses("  two_node: 1\n"), &plain);
-    assert!(told.contains("(corosync-node-without-address)"), "{told}");
+    told.assert_has("(corosync-node-without-address)");
     let told = beside(&two_node, &ignoring);
-    assert!(
-        told.starts_with("warning: quorum loss is ignored"),
-        "{told}"
-    );
-    assert!(
-        told.contains(
-            "(no-quorum-ignored)\n  help: run `crm_attribute --name no-quorum-policy --update stop`"
-        ),
-        "{told}"
+    told.assert_starts("warning: quorum loss is ignored");
+    told.assert_has(
+        "(no-quorum-ignored)\n  help: run `crm_attribute --name no-quorum-policy --update stop`",
     );
     let other = two_node.replace("name: b", "name: elsewhere");
     let told = beside(&other, &plain);
-    assert!(
-        told.contains("elsewhere") && told.contains(" --> <stdin>:"),
-        "{told}"
-    );
+    told.assert_has("elsewhere");
+    told.assert_has(" --> <stdin>:");
 
     let nameless = two_node
         .replace("    name: a\n", "")
         .replace("    name: b\n", "");
     let told = beside(&nameless, &plain);
-    assert!(
-        told.contains("corosync-node-without-name") && !told.contains("warning"),
-        "{told}"
-    );
+    told.assert_has("corosync-node-without-name");
+    told.assert_lacks("warning");
     let of_old = "totem {\n  version: 2\n}\nservice {\n  name: pacemaker\n  ver: 0\n}\n";
     let told = beside(of_old, &plain);
-    assert!(told.contains("written for corosync 1"), "{told}");
+    told.assert_has("written for corosync 1");
 
     // An explicitly requested policy is written, but still gets the warning.
     let spec = format!(
         "no-quorum-policy = \"ignore\"\n[[hypervisor]]\nuri = \"{URI}\"\nguests = [\"a\", \"b\"]\n"
     );
     let ran = cib_gen(&["-"], &spec);
-    assert!(
-        ran.stdout
-            .contains(r#"name="no-quorum-policy" value="ignore""#),
-        "{ran:?}"
-    );
-    assert!(ran.stderr.contains("(no-quorum-ignored)"), "{ran:?}");
+    ran.assert_stdout_has(r#"name="no-quorum-policy" value="ignore""#);
+    ran.assert_stderr_has("(no-quorum-ignored)");
 }
 
 #[test]
 fn warns_only_of_the_finding_that_fails_a_check() {
     let options = pair("no-quorum-polcy", "ignore") + &pair("cluster-recheck-intervall", "5min");
     let stderr = merge(&base(&options, "", "", "", "")).stderr;
-    assert!(stderr.contains("`no-quorum-polcy`"), "{stderr}");
-    assert!(!stderr.contains("`cluster-recheck-intervall`"), "{stderr}");
+    stderr.assert_has("`no-quorum-polcy`");
+    stderr.assert_lacks("`cluster-recheck-intervall`");
 }
 
 #[test]

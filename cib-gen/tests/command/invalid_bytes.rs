@@ -29,7 +29,7 @@ fn only_comments_of_corosync_conf_may_be_latin1() {
     let misread = [before.as_bytes(), b"name: b\xe9", after.as_bytes()].concat();
     let ran = run(&args, &misread, "").unwrap();
     assert_eq!((ran.code, &*ran.stdout), (2, ""));
-    assert!(ran.stderr.contains("not valid UTF-8 at line 12"), "{ran:?}");
+    ran.assert_stderr_has("not valid UTF-8 at line 12");
 }
 
 #[test]
@@ -46,7 +46,7 @@ fn adds_only_ascii_to_a_file_in_latin1() {
 
     let ran = run(&args, base("ISO-8859-1").as_bytes(), spec).unwrap();
     assert_eq!(ran.code, 2, "{ran:?}");
-    assert!(ran.stderr.contains("not ASCII"), "{ran:?}");
+    ran.assert_stderr_has("not ASCII");
     assert!(!output.exists());
 
     let ran = run(&args, base("UTF-8").as_bytes(), spec).unwrap();
@@ -54,7 +54,7 @@ fn adds_only_ascii_to_a_file_in_latin1() {
 
     // Standard output is UTF-8.
     let ran = run(&["-", "--base"], base("US-ASCII").as_bytes(), spec).unwrap();
-    assert!(ran.stdout.contains("cl\u{e9}"), "{ran:?}");
+    ran.assert_stdout_has("cl\u{e9}");
 }
 
 #[test]
@@ -63,7 +63,7 @@ fn rejects_base_that_declares_ascii_wrongly() {
     let base = format!("<?xml version='1.0' encoding='US-ASCII'?><!-- \u{e9} -->{cib}");
     let ran = cib_gen(&["--uri", URI, "a", "b", "--base", "-"], &base);
     assert_eq!((ran.code, &*ran.stdout), (2, ""));
-    assert!(ran.stderr.contains("ASCII"), "{ran:?}");
+    ran.assert_stderr_has("ASCII");
 }
 
 #[test]

@@ -97,10 +97,8 @@ fn only_warns_if_no_resources_are_known() {
 fn formats_that_only_add_do_not_mention_deletion() {
     for format in ["patch", "crmsh", "pcs", "json"] {
         let ran = cib_gen(&["--uri", URI, "--format", format, "a", "b"], "");
-        assert!(
-            ran.stderr.contains("`--live`") && !ran.stderr.contains(DELETES),
-            "{ran:?}"
-        );
+        ran.assert_stderr_has("`--live`");
+        ran.assert_stderr_lacks(DELETES);
     }
 }
 

@@ -13,6 +13,7 @@ use std::path::Path;
 use cib_tests::cib_file::CibFile;
 use cib_tests::run::RunOutput;
 use cib_tests::skip::require;
+use cib_tests::text::Assertions as _;
 use cib_tests::tools::Tool;
 
 use crate::common::{URI, cib_gen, generated};
@@ -68,11 +69,8 @@ fn failure_leaves_output_file_unchanged() {
         let ran = run(&[], path);
         assert_eq!((ran.code, &*ran.stdout), (2, ""), "{ran:?}");
         let expected = format!("error: cannot write {}: ", path.display());
-        assert!(ran.stderr.contains(&expected), "{ran:?}");
-        assert!(
-            ran.stderr.contains("remove `--output` to write to stdout"),
-            "{ran:?}"
-        );
+        ran.assert_stderr_has(&expected);
+        ran.assert_stderr_has("remove `--output` to write to stdout");
     }
     assert_eq!(fs::read_dir(&folder).unwrap().count(), 2);
 }
@@ -93,13 +91,13 @@ fn never_overwrites_input_files() {
     ] {
         let ran = cib_gen(args, "");
         assert_eq!((ran.code, &*ran.stdout), (2, ""), "{ran:?}");
-        assert!(ran.stderr.contains("would overwrite"), "{ran:?}");
+        ran.assert_stderr_has("would overwrite");
     }
     assert_eq!(fs::read_to_string(spec).unwrap(), text);
     // The base may be updated in place.
     let ran = cib_gen(&["--base", base, "--output", base, spec], "");
     assert_eq!(ran.code, 0, "{ran:?}");
-    assert!(fs::read_to_string(base).unwrap().contains("fence-b"));
+    fs::read_to_string(base).unwrap().assert_has("fence-b");
 }
 
 fn with_service(id: &str) -> String {
@@ -226,11 +224,7 @@ fn configuration_format_warns_about_missing_version_check() {
     ];
     let ran = cib_gen(&args, &generated(&["a"], ""));
     assert_eq!(ran.code, 0, "{ran:?}");
-    assert!(
-        ran.stderr
-            .contains("warning: `cibadmin --scope configuration` does not compare versions"),
-        "{ran:?}"
-    );
+    ran.assert_stderr_has("warning: `cibadmin --scope configuration` does not compare versions");
     assert!(ran.stdout.starts_with("<configuration>\n"), "{ran:?}");
     assert!(ran.stdout.ends_with("</configuration>\n"), "{ran:?}");
 }
@@ -249,7 +243,7 @@ fn inexpressible_change_fails_without_output() {
         "in `primitive` `fence-a`",
         "help: use the format `patch`, `xml` or `configuration`",
     ] {
-        assert!(ran.stderr.contains(words), "{ran:?}");
+        ran.assert_stderr_has(words);
     }
 }
 
@@ -286,7 +280,8 @@ fn a_configuration_keeps_the_encoding_of_its_base() {
         let ran = run(&args, &output);
         assert_eq!((ran.code, &*ran.stdout), (0, ""), "{ran:?}");
         let expected = generated(&["--base", "-", "a", "b"], &base(""));
-        assert!(expected.contains("r\u{e9}union") && expected.contains("fence-a"));
+        expected.assert_has("r\u{e9}union");
+        expected.assert_has("fence-a");
         assert_eq!(
             fs::read(&output).unwrap(),
             encode(&format!("{declaration}{expected}"))
@@ -296,7 +291,7 @@ fn a_configuration_keeps_the_encoding_of_its_base() {
             run(&[&args[..], &["--format", "patch"]].concat(), &output).code,
             0
         );
-        assert!(fs::read_to_string(&output).unwrap().starts_with("<diff"));
+        fs::read_to_string(&output).unwrap().assert_starts("<diff");
     }
 }
 
@@ -364,10 +359,7 @@ fn a_compressed_base_is_read_and_not_replaced() {
     assert_eq!(fs::read_to_string(&output).unwrap(), expected);
     let ran = run(&args, &path);
     assert_eq!(ran.code, 2);
-    assert!(
-        ran.stderr.contains("replace the compressed base"),
-        "{ran:?}"
-    );
+    ran.assert_stderr_has("replace the compressed base");
     assert_eq!(fs::read(&path).unwrap(), packed);
 }
 

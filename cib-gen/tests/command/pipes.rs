@@ -12,6 +12,7 @@ use std::fs;
 
 use cib_tests::run::{Invocation, RunOutput, as_root};
 use cib_tests::skip::{require, skip_unless_required};
+use cib_tests::text::Assertions as _;
 use cib_tests::tools::Tool;
 
 use crate::bases::{ON, WEB, cib, nodes, online, option, with_section, with_status};
@@ -137,9 +138,9 @@ fn base_without_status_erases_no_state() {
     let granted = with_status(&base, GRANTED);
     let patch =
         "gen --base base.xml --format patch | CIB_file=target.xml cibadmin --patch --xml-pipe";
-    assert!(assert_applied(patch, &base, &granted).contains("granted"));
+    assert_applied(patch, &base, &granted).assert_has("granted");
     let forced = format!("gen --base base.xml --force=gen/status-missing | {REPLACE}");
-    assert!(!assert_applied(&forced, &base, &granted).contains("granted"));
+    assert_applied(&forced, &base, &granted).assert_lacks("granted");
 }
 
 #[test]
@@ -169,13 +170,13 @@ fn cibadmin_that_keeps_the_rest_is_not_refused() {
     let granted = with_status(&with_ticket(), GRANTED);
     let scoped = |scope| format!("gen --base base.xml | {REPLACE} {scope}");
     for scope in ["--scope configuration", "--scope=resources", "-o resources"] {
-        assert!(assert_applied(&scoped(scope), &with_ticket(), &granted).contains("granted"));
+        assert_applied(&scoped(scope), &with_ticket(), &granted).assert_has("granted");
     }
     let id = "(gen/status-missing)";
     assert_refused(&scoped("--scope status"), &with_ticket(), &granted, id);
 
     let merging = "gen --format configuration | CIB_file=target.xml cibadmin --modify --allow-create -o configuration -p";
-    assert!(assert_applied(merging, "", &young(WEB)).contains("Dummy"));
+    assert_applied(merging, "", &young(WEB)).assert_has("Dummy");
     let short = "gen | CIB_file=target.xml cibadmin -Rp";
     assert_refused(short, "", &young(WEB), "(gen/deletes-configuration)");
 }
@@ -214,5 +215,5 @@ fn base_that_acls_have_filtered_is_refused() {
     let target = with_section(&cib([&enabled, &nodes(&["a", "b"]), WEB, ""]), "acls", acls);
     let script = |user| format!("CIB_user={user} CIB_file=target.xml gen --live | {REPLACE}");
     assert_refused(&script("nobody"), "", &target, "ACLs may hide");
-    assert!(assert_applied(&script("root"), "", &target).contains("Dummy"));
+    assert_applied(&script("root"), "", &target).assert_has("Dummy");
 }

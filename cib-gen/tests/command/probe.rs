@@ -13,6 +13,7 @@ use cib_gen::{ClusterContext, Encryption, Spec, plan};
 use cib_tests::libvirt_host::{LibvirtHost, Login};
 use cib_tests::run::{Invocation, RunOutput};
 use cib_tests::skip::require;
+use cib_tests::text::Assertions as _;
 use cib_tests::tools::Tool;
 
 use crate::common::{CIB_GEN, cib_gen};
@@ -248,11 +249,11 @@ fn probe_uses_ssh_without_prompting() {
         let ran = script.args(["-qec", &command, "/dev/null"]).run().unwrap();
         assert_eq!(ran.code, 1, "{ran:?}");
         assert!(verdict(&ran, "a").starts_with(expected), "{ran:?}");
-        assert!(!ran.stdout.contains("password:"), "{ran:?}");
+        ran.assert_stdout_lacks("password:");
         let through_agent = verdict(&ran, "b");
         if step == Login::Open {
             assert_eq!(through_agent, expected, "{ran:?}");
-            assert!(verdict(&ran, "x").ends_with("has no domain `other`"));
+            verdict(&ran, "x").assert_ends("has no domain `other`");
             assert!(
                 verdict(&ran, "c").contains("does not find the domain"),
                 "{ran:?}"
@@ -350,7 +351,7 @@ fn probe_rejects_transient_domain() {
     let expected = "the domain `a` is transient";
     assert!(problem.says.starts_with(expected), "{problem:?}");
     let help = problem.help.as_deref().unwrap();
-    assert!(help.contains("virsh define a.xml"), "{help}");
+    help.assert_has("virsh define a.xml");
 }
 
 #[test]

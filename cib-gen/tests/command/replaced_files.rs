@@ -9,6 +9,7 @@ use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 
 use cib_tests::run::{Invocation, RunOutput};
+use cib_tests::text::Assertions as _;
 use tempfile::TempDir;
 
 use crate::bases::{ON, cib, nodes};
@@ -82,7 +83,8 @@ fn base_that_changes_meanwhile_is_not_replaced() {
         gen --base base.xml -o base.xml late.toml");
     refused(&ran, &["changed in the meantime", "(gen/write-failed)"]);
     let text = fs::read_to_string(folder.path().join("base.xml")).unwrap();
-    assert!(text.contains("edited") && !text.contains("fence-a"));
+    text.assert_has("edited");
+    text.assert_lacks("fence-a");
 }
 
 #[test]

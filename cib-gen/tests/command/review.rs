@@ -34,11 +34,8 @@ fn every_format_refuses_harm_and_preview_shows_it() {
     for flag in ["--force", "--diff"] {
         let ran = run(&[flag]);
         assert!(ran.code == 0 && ran.stdout.contains("fence-a"), "{ran:?}");
-        assert!(
-            ran.stderr.contains(&format!("warning: {harm}"))
-                && !ran.stderr.contains("nothing stops"),
-            "{ran:?}"
-        );
+        ran.assert_stderr_has(&format!("warning: {harm}"));
+        ran.assert_stderr_lacks("nothing stops");
         assert_eq!(ran.stderr.contains("refuses this change"), flag == "--diff");
     }
 }

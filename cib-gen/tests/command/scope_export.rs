@@ -89,8 +89,9 @@ fn diff_shows_only_the_text_of_the_export() {
     let base = format!("<?xml version=\"1.0\"?>\n<!-- saved nightly -->\n{base}");
     let ran = check(&["--diff", "a", "b:vm-b"], &base);
     assert!(ran.code == 1 && ran.stdout.contains("vm-b"), "{ran:?}");
-    assert!(!ran.stdout.contains("cib>") && !ran.stdout.contains("<cib"));
-    assert!(ran.stderr.contains("with `--live`"), "{ran:?}");
+    ran.assert_stdout_lacks("cib>");
+    ran.assert_stdout_lacks("<cib");
+    ran.assert_stderr_has("with `--live`");
 }
 
 #[test]

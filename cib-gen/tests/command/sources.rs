@@ -10,6 +10,7 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
 
 use cib_tests::run::{Invocation, RunOutput, SEARCH_PATH};
+use cib_tests::xml::CibXml;
 use tempfile::TempDir;
 
 use crate::common::{CIB_GEN, URI, refused};
@@ -32,13 +33,7 @@ fn other_domain(kind: &str, name: &str) -> String {
 }
 
 fn base(nodes: &[&str]) -> String {
-    let nodes = nodes.iter().enumerate();
-    let nodes = nodes.map(|(id, name)| format!("<node id=\"{id}\" uname=\"{name}\"/>"));
-    let nodes: String = nodes.collect();
-    format!(
-        "<cib validate-with=\"pacemaker-3.9\" admin_epoch=\"0\" epoch=\"1\" num_updates=\"0\"><configuration><crm_config/>\
-         <nodes>{nodes}</nodes><resources/><constraints/></configuration><status/></cib>"
-    )
+    CibXml::with_nodes(nodes).to_string()
 }
 
 /// Creates a temporary folder with these files.
@@ -291,7 +286,7 @@ fn discovers_sorted_guests_on_several_hypervisors() {
     assert_eq!(values(&ran, "hypervisor_uri"), [URI, URI, QEMU]);
     let warning =
         "warning: skipped transient domains, which cannot be restarted once stopped: `web3`";
-    assert!(ran.stderr.contains(warning), "{ran:?}");
+    ran.assert_stderr_has(warning);
     let matching = [&both[..], &["--match", "web[12]", "--uuid", "-q"]].concat();
     let ran = run(folder.path(), &matching);
     let ids = [
@@ -414,7 +409,7 @@ fn validates_uri_before_running_virsh() {
     ] {
         let ran = run(folder.path(), &["--discover", uri]);
         refused(&ran, &[reason]);
-        assert!(!ran.stderr.contains("hunter2"));
+        ran.assert_stderr_lacks("hunter2");
     }
     assert!(!folder.path().join("asked").exists());
 }

@@ -1,5 +1,7 @@
 //! The summary on stderr, and what cib-gen refuses because cib-lint would report an error.
 
+use cib_tests::text::Assertions as _;
+
 use crate::bases::{
     ON, ban, cib, device, host_table, meta, nodes, online, option, with_section, with_status,
 };
@@ -55,7 +57,7 @@ fn summarizes_the_settings_that_enable_the_devices() {
 #[test]
 fn names_the_python_package_for_newer_releases() {
     let ran = cib_gen(&["--uri", URI, "--pacemaker", "3.0.0", "a", "b"], "");
-    assert!(ran.stderr.contains("python3-pacemaker"), "{ran:?}");
+    ran.assert_stderr_has("python3-pacemaker");
 }
 
 #[test]
@@ -63,7 +65,7 @@ fn warns_where_the_distribution_lacks_the_agent() {
     let version = r#"<nvpair id="dc" name="dc-version" value="3.0.0+20250218.64cd85422c-160000.4.1"/><nvpair"#;
     let base = cib([&ON.replace("<nvpair", version), &nodes(&["a", "b"]), "", ""]);
     let ran = cib_gen(&["--base", "-", "--uri", URI, "a", "b"], &base);
-    assert!(ran.stderr.contains("SLES 16 does not ship"), "{ran:?}");
+    ran.assert_stderr_has("SLES 16 does not ship");
 }
 
 #[test]
@@ -73,11 +75,7 @@ fn warns_that_a_single_node_cannot_be_fenced() {
         &cib([ON, &nodes(&["a"]), "", ""]),
     );
     assert_eq!(ran.code, 0);
-    assert!(
-        ran.stderr
-            .contains("warning: `a` cannot be fenced until a second node joins"),
-        "{ran:?}"
-    );
+    ran.assert_stderr_has("warning: `a` cannot be fenced until a second node joins");
 }
 
 #[test]
@@ -175,9 +173,9 @@ fn shared_device_has_a_ban_only_while_it_has_one_target() {
         ran.stdout
     };
     let one = merge(&cib([ON, &nodes(&["a", "b"]), "", ""]), &["a"]);
-    assert!(one.contains(r#"node="a" score="-INFINITY""#), "{one}");
+    one.assert_has(r#"node="a" score="-INFINITY""#);
     let two = merge(&one, &["a", "b"]);
-    assert!(!two.contains("<rsc_location"), "{two}");
+    two.assert_lacks("<rsc_location");
 }
 
 #[test]
@@ -200,12 +198,9 @@ fn diff_reports_what_restarts() {
         <nodes><node id="1" uname="a"/><node id="2" uname="b"/></nodes><resources/><constraints/></configuration><status/></cib>"#;
     let [fenced, _] = run(empty, &["--uri", "qemu+ssh://root@kvm1/system"]);
     let [_, summary] = run(&fenced, &["--diff", "--uri", "qemu+ssh://root@kvm2/system"]);
-    assert!(summary.contains("restart fence-a, fence-b"), "{summary}");
+    summary.assert_has("restart fence-a, fence-b");
     let [_, summary] = run(empty, &["--diff", "--uri", "qemu+ssh://root@kvm1/system"]);
-    assert!(
-        summary.contains("start fence-a, fence-b; nothing stops"),
-        "{summary}"
-    );
+    summary.assert_has("start fence-a, fence-b; nothing stops");
 }
 
 #[test]
@@ -233,11 +228,7 @@ fn warns_once_about_an_unencrypted_uri() {
 fn risk_names_every_guest() {
     let spec = host_table("h1", "guests = ['a', 'b']") + &host_table("h2", "guests = ['c']");
     let ran = cib_gen(&["-"], &spec);
-    assert!(
-        ran.stderr
-            .contains("note: `a`, `b` and `c` cannot be fenced"),
-        "{ran:?}"
-    );
+    ran.assert_stderr_has("note: `a`, `b` and `c` cannot be fenced");
 }
 
 #[test]
@@ -284,16 +275,14 @@ fn advice_edits_a_specification_only_if_there_is_one() {
     let base = base.path().to_str().unwrap();
 
     let flags = cib_gen(&["--base", base, "--uri", URI], "").stderr;
-    assert!(
-        flags.contains("`crm_attribute ") && !flags.contains("specification"),
-        "{flags}"
-    );
+    flags.assert_has("`crm_attribute ");
+    flags.assert_lacks("specification");
     let file = cib_gen(
         &["--base", base, "-"],
         &host_table("h", "guests = ['a', 'b']"),
     )
     .stderr;
-    assert!(file.contains("\"stop\"` in the specification"), "{file}");
+    file.assert_has("\"stop\"` in the specification");
 }
 
 #[test]
@@ -309,6 +298,6 @@ fn masks_passwords_but_not_its_own_examples() {
     ] {
         let ran = cib_gen(&["-"], &format!("[[hypervisor]]\nguests = ['a']\n{line}\n"));
         refused(&ran, &[text]);
-        assert!(!ran.stderr.contains("hunter2"), "{ran:?}");
+        ran.assert_stderr_lacks("hunter2");
     }
 }

@@ -8,6 +8,7 @@
 use std::fs;
 
 use cib_tests::run::RunOutput;
+use cib_tests::text::Assertions as _;
 
 use crate::bases::{ON, URI, ban, cib, device, nodes, option};
 use crate::common::{cib_gen, generated, refused};
@@ -48,10 +49,8 @@ fn assert_repaired(base: &str, spec: &str) -> String {
             && warnings.all(|line| line.contains("is now fenced as domain")),
         "{base}: {ran:?}"
     );
-    assert!(
-        ran.stdout.contains("web1:vm1") && ran.stdout.contains("web2:vm2"),
-        "{ran:?}"
-    );
+    ran.assert_stdout_has("web1:vm1");
+    ran.assert_stdout_has("web2:vm2");
     assert_eq!(
         ran.stdout.matches("<primitive").count(),
         base.matches("<primitive").count()
@@ -62,10 +61,8 @@ fn assert_repaired(base: &str, spec: &str) -> String {
 #[test]
 fn specification_has_no_comment_and_the_next_command_is_on_stderr() {
     let ran = draft(&two_nodes(&libvirt("st", "web1 web2")));
-    assert!(
-        !ran.stdout.contains('#') && !ran.stderr.contains("would fail"),
-        "{ran:?}"
-    );
+    ran.assert_stdout_lacks("#");
+    ran.assert_stderr_lacks("would fail");
     assert!(
         ran.stderr.ends_with("--adopt --diff cluster.toml\n"),
         "{ran:?}"
@@ -88,7 +85,7 @@ fn malformed_list_is_read_as_it_was_meant() {
     ] {
         let base = two_nodes(&resources);
         let ran = draft(&base);
-        assert!(ran.stderr.contains("is malformed"), "{ran:?}");
+        ran.assert_stderr_has("is malformed");
         assert_repaired(&base, &ran.stdout);
     }
 }
@@ -115,7 +112,7 @@ fn placeholder_is_refused_until_it_is_replaced() {
     ] {
         let base = two_nodes(&(libvirt("st1", "web1:vm1") + &second));
         let ran = draft(&base);
-        assert!(!format!("{ran:?}").contains("S3cret"));
+        format!("{ran:?}").assert_lacks("S3cret");
         refused(&adopt(&base, &ran.stdout), &["placeholder"]);
         assert_repaired(&base, &ran.stdout.replace(placeholder, value));
     }
@@ -136,14 +133,14 @@ fn draft_keeps_a_uri_except_for_its_password() {
         let base = two_nodes(&devices.replace(URI, written));
         let ran = draft(&base);
         assert!(!format!("{ran:?}").contains("S3cret"), "{ran:?}");
-        assert!(ran.stderr.contains("contains a password"), "{ran:?}");
+        ran.assert_stderr_has("contains a password");
         let uris: Vec<_> = ran
             .stdout
             .lines()
             .filter(|line| line.starts_with("uri"))
             .collect();
         assert_eq!(uris, [format!("uri = {kept:?}")]);
-        assert!(!assert_repaired(&base, &ran.stdout).contains("S3cret"));
+        assert_repaired(&base, &ran.stdout).assert_lacks("S3cret");
     }
 }
 
@@ -191,10 +188,7 @@ fn pcs_overrides_an_option_of_a_later_set() {
     let sets = option("cib-bootstrap-options", "cluster-name", "lab") + &own;
     let base = cib([&sets, &nodes(&["web1", "web2"]), "", ""]);
     let script = generated(&["--base", "-", "--format", "pcs"], &base);
-    assert!(
-        script.contains("property set stonith-enabled=true"),
-        "{script}"
-    );
+    script.assert_has("property set stonith-enabled=true");
     // The other formats can change the value where it is.
     let document = generated(&["--base", "-"], &base);
     assert!(
@@ -231,14 +225,14 @@ fn option_in_a_set_with_a_rule_stays() {
         "",
     ]);
     let ran = adopt(&base, &draft(&base).stdout);
-    assert!(ran.stdout.contains(&set), "{ran:?}");
+    ran.assert_stdout_has(&set);
 }
 
 #[test]
 fn next_command_accepts_the_existing_unencrypted_uri() {
     for list in ["web1 web2", "vm1 vm2"] {
         let ran = draft(&two_nodes(&libvirt("st", list)).replace(URI, "lxc+tcp://h/"));
-        assert!(ran.stderr.contains("--allow-insecure --adopt"), "{ran:?}");
+        ran.assert_stderr_has("--allow-insecure --adopt");
     }
 }
 
@@ -256,7 +250,7 @@ fn with_virsh(ip: &str, login: &str) -> String {
 fn uri_in_place_of_an_address_becomes_its_host() {
     let base = with_virsh("qemu+ssh://kvm1/system", "password");
     let ran = adopt(&base, &draft(&base).stdout);
-    assert!(ran.stderr.contains("sets `ip=kvm1` in `st`"), "{ran:?}");
+    ran.assert_stderr_has("sets `ip=kvm1` in `st`");
 }
 
 #[test]
@@ -266,7 +260,7 @@ fn misspelt_parameter_is_reported_first_without_its_value() {
         ran.stderr.lines().next().unwrap().contains("`pasword`"),
         "{ran:?}"
     );
-    assert!(!format!("{ran:?}").contains("S3cret"));
+    format!("{ran:?}").assert_lacks("S3cret");
 }
 
 #[test]
@@ -274,10 +268,7 @@ fn adopted_devices_share_one_note() {
     let base = two_nodes(&(libvirt("st1", "web1") + &libvirt("st2", "web2")));
     let ran = adopt(&base, &draft(&base).stdout);
     assert_eq!(ran.stderr.matches("adopting").count(), 1, "{ran:?}");
-    assert!(
-        ran.stderr.contains("adopting `st1`, `st2`: they"),
-        "{ran:?}"
-    );
+    ran.assert_stderr_has("adopting `st1`, `st2`: they");
 }
 
 #[test]

@@ -9,6 +9,7 @@ use cib_gen::{ClusterContext, Encryption, Error, Generated, Layout, Note, Proble
 use cib_model::SourceFile;
 use cib_tests::cib_file::CibFile;
 use cib_tests::skip::require;
+use cib_tests::text::Assertions as _;
 use cib_tests::tools::Tool;
 
 use crate::bases::{
@@ -112,11 +113,8 @@ fn incomplete_foreign_device_requires_adopt() {
     let (problem, place) = refused(&base, &["a"]);
     assert!(matches!(problem, Problem::Foreign { .. }), "{problem:?}");
     let help = problem.help().unwrap();
-    assert!(
-        help.starts_with(
-            "add `--adopt` to take over `p_fence_a` and set `hypervisor_uri` and a ban from `a` ("
-        ),
-        "{help}"
+    help.assert_starts(
+        "add `--adopt` to take over `p_fence_a` and set `hypervisor_uri` and a ban from `a` (",
     );
     assert_eq!(place, "p_fence_a");
     let generated = merge(&spec(&["a"]).adopting(), &base).unwrap();
@@ -147,7 +145,7 @@ fn cibadmin_accepts_adopted_devices() {
     let file = CibFile::with(ARTICLE.as_bytes()).unwrap();
     let ran = file.replace(document).unwrap();
     assert_eq!(ran.code, 0, "{ran:?}");
-    assert!(file.text().unwrap().contains("pcmk_delay_base"));
+    file.text().unwrap().assert_has("pcmk_delay_base");
 }
 
 /// Adopts the devices of [`ARTICLE`], checks the edits, and returns the result.
@@ -165,7 +163,7 @@ fn check_adoption_of_article() -> String {
     let timeout = r#" timeout="60s""#;
     let expected = pairs([("", delay), ("", timeout), ("", timeout)]);
     assert_eq!(edits(ARTICLE, &generated), expected);
-    assert!(!generated.document.contains("\"fence-"));
+    generated.document.assert_lacks("\"fence-");
     let again = merge(&spec, &generated.document).unwrap();
     assert_eq!(again.edits, []);
     assert!(
@@ -185,16 +183,16 @@ fn adopting_template_device_changes_only_primitive() {
     let own = r#"<primitive id="st-a" template="t"><instance_attributes id="i"><nvpair id="i1" name="hostlist" value="a"/></instance_attributes></primitive>"#;
     let base = cib([ON, "", &format!("{template}{own}"), ""]);
     let (problem, place) = refused(&base, &["a"]);
-    assert!(problem.to_string().ends_with("a template"));
+    problem.to_string().assert_ends("a template");
     assert_eq!(place, "st-a");
     let generated = merge(&spec(&["a"]).adopting(), &base).unwrap();
-    assert!(generated.document.contains(&template));
-    assert!(generated.document.contains(r#"<op id="st-a-monitor""#));
-    assert!(!generated.document.contains("st-a-hypervisor_uri"));
+    generated.document.assert_has(&template);
+    generated.document.assert_has(r#"<op id="st-a-monitor""#);
+    generated.document.assert_lacks("st-a-hypervisor_uri");
     assert_eq!(merged(&generated.document, &["a"]).edits, []);
     // A differing value in the template is overridden in the primitive.
     let generated = merge(&spec(&["a"]).adopting(), &base.replace(URI, "lxc+ssh://x/")).unwrap();
-    assert!(generated.document.contains("st-a-hypervisor_uri"));
+    generated.document.assert_has("st-a-hypervisor_uri");
     assert_eq!(merged(&generated.document, &["a"]).edits, []);
 }
 
@@ -229,7 +227,10 @@ fn reuses_shared_device_for_hypervisor_layout() {
         layout: Layout::Hypervisor,
     };
     assert_eq!((&problem, &*place), (&wanted, "st-all"));
-    assert!(problem.help().unwrap().contains("layout = \"hypervisor\""));
+    problem
+        .help()
+        .unwrap()
+        .assert_has("layout = \"hypervisor\"");
     let one = "layout = \"hypervisor\"\n[[hypervisor]]\nuri = \"lxc+ssh://root@h/\"\nguests = ";
     let generated = merge(&toml(&format!("{one}[\"a\", \"b\"]")), &base).unwrap();
     assert_eq!(generated.edits, []);
@@ -266,7 +267,7 @@ fn rejects_shared_device_duplicating_per_guest_device() {
 fn keeps_and_notes_device_of_other_agent() {
     let other = r#"<primitive id="st-a" class="stonith" type="fence_virsh"><instance_attributes id="i"><nvpair id="i1" name="ip" value="h"/><nvpair id="i2" name="pcmk_host_map" value="a:vm-a"/></instance_attributes></primitive>"#;
     let generated = merged(&cib([ON, "", other, ""]), &["a:vm-a"]);
-    assert!(generated.document.contains(other));
+    generated.document.assert_has(other);
     let notes = &generated.plan.notes[..];
     assert!(
         matches!(notes, [Note::Replaced { device, .. }, Note::OnlyNode { .. }] if device == "st-a"),

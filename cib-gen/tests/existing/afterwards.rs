@@ -8,6 +8,7 @@
 use cib_gen::{ClusterContext, Encryption, ReviewOptions, Safety, generate_reviewed, recover};
 use cib_lint::hazards::HazardKind;
 use cib_model::SourceFile;
+use cib_tests::text::Assertions as _;
 
 use crate::bases::{
     ON, TWO_HOSTS, WEB, cib, history, host_table, merge_into, merged, meta, nodes, note_text,
@@ -77,18 +78,13 @@ fn refusal_says_when_the_node_is_fenced() {
         .zip(["at once", "when the maintenance ends"])
     {
         let text = refusal(&running(options, WEB, &history("stop", 1)));
-        assert!(
-            text.contains(&format!(
-                "`a` is fenced {time}, because the stop of `web` failed"
-            )),
-            "{text}"
-        );
+        text.assert_has(&format!(
+            "`a` is fenced {time}, because the stop of `web` failed"
+        ));
 
         let text = refusal(&with_attribute_of_b(&healthy(options), "terminate"));
-        assert!(
-            text.contains(time) && text.contains("--name terminate --lifetime forever --delete"),
-            "{text}"
-        );
+        text.assert_has(time);
+        text.assert_has("--name terminate --lifetime forever --delete");
     }
 }
 
@@ -98,7 +94,7 @@ fn refuses_fencing_that_no_device_can_do() {
         let leftover =
             healthy(&options).replace("</nodes>", r#"<node id="9" uname="old"/></nodes>"#);
         assert_refused(&spec(PAIR), &leftover, HazardKind::FencingImpossible);
-        assert!(refusal(&leftover).contains("`crm_node --force --remove old`"));
+        refusal(&leftover).assert_has("`crm_node --force --remove old`");
         assert!(reviewed(&spec(&["a", "b", "old"]), &leftover).is_ok());
 
         let only_a = spec(&["a"]);
@@ -112,7 +108,7 @@ fn refuses_fencing_that_no_device_can_do() {
             cib([&options, &nodes(PAIR), WEB, ""]),
         ] {
             let notes = note_text(&reviewed(&only_a, &base).unwrap().generated);
-            assert!(notes.contains("no fence device can fence `b`"), "{notes}");
+            notes.assert_has("no fence device can fence `b`");
         }
     }
 }
@@ -122,7 +118,7 @@ fn refuses_restart_by_the_history_of_a_lost_node() {
     for options in both_modes() {
         let base = without_b(&healthy(&options), "member", &history("start", 0));
         assert_refused(&spec(PAIR), &base, HazardKind::ServiceStops);
-        assert!(refusal(&base).contains("start the cluster on `b` first"));
+        refusal(&base).assert_has("start the cluster on `b` first");
 
         let idle = without_b(&healthy(&options), "member", "");
         assert_eq!(
@@ -189,10 +185,8 @@ fn lost_fallback_needs_attention() {
         let base = merge_into(&parsed_spec(&full), &empty).unwrap().document;
         let result = reviewed(&parsed_spec(&plain), &base).unwrap();
         let notes = note_text(&result.generated);
-        assert!(
-            notes.contains("the fencing of `a`") && notes.contains("loses a fallback"),
-            "{notes}"
-        );
+        notes.assert_has("the fencing of `a`");
+        notes.assert_has("loses a fallback");
         assert_eq!(result.safety, Safety::NeedsAttention);
     }
 }
@@ -266,11 +260,8 @@ fn leftover_node_is_neither_fenced_nor_counted() {
         options.force = true;
         let result = generate_reviewed(&spec(guests), &context, options).unwrap();
         let help = result.overridden.unwrap().help().unwrap();
-        assert!(
-            help.starts_with("remove the node with `crm_node --force --remove old`"),
-            "{help}"
-        );
-        assert!(result.generated.document.contains("pcmk_delay_base"));
+        help.assert_starts("remove the node with `crm_node --force --remove old`");
+        result.generated.document.assert_has("pcmk_delay_base");
         assert!(result.fencing.unwrap().split.is_some());
     }
 
@@ -281,14 +272,12 @@ fn leftover_node_is_neither_fenced_nor_counted() {
         ..context
     };
     let error = generate_reviewed(&spec(PAIR).pruning(), &context, ReviewOptions::default());
-    assert!(
-        error
-            .unwrap_err()
-            .problem
-            .help()
-            .unwrap()
-            .starts_with("remove the node with")
-    );
+    error
+        .unwrap_err()
+        .problem
+        .help()
+        .unwrap()
+        .assert_starts("remove the node with");
 }
 
 #[test]
@@ -300,10 +289,8 @@ fn refuses_self_fencing_of_a_partition_without_quorum() {
 
     let problem = reviewed(&parsed_spec(&text), &base).unwrap_err().problem;
     assert!(problem.to_string().contains("lost quorum"), "{problem}");
-    assert!(
-        problem
-            .help()
-            .unwrap()
-            .contains("or start the cluster on `b` first")
-    );
+    problem
+        .help()
+        .unwrap()
+        .assert_has("or start the cluster on `b` first");
 }

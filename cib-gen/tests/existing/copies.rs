@@ -7,6 +7,8 @@
 
 use cib_gen::{ClusterContext, Format, Generated, Note, Spec};
 use cib_model::{Cluster, SourceFile, parse};
+use cib_tests::text::Assertions as _;
+use cib_tests::xml::level;
 
 use crate::bases::{
     KDUMP, KDUMP_LEVEL, ON, board, cib, host_table, merge_into, nodes, note_text, output,
@@ -21,10 +23,6 @@ fn base(levels: &str) -> String {
     let devices = KDUMP.to_owned() + &KDUMP.replace("\"kd", "\"other");
     let plain = cib([ON, &nodes(&ABC), &devices, ""]);
     with_section(&plain, "fencing-topology", levels)
-}
-
-fn level(id: &str, target: &str, index: u8, devices: &str) -> String {
-    format!(r#"<fencing-level id="{id}" {target} index="{index}" devices="{devices}"/>"#)
 }
 
 fn for_all(index: u8, devices: &str) -> String {
@@ -72,7 +70,7 @@ fn copy_gets_the_devices_of_its_original() {
         ["1 kd,other", "2 fence-a"]
     );
     let notes = note_text(&result);
-    assert!(notes.contains(&format!("updating `{COPY}`")), "{notes}");
+    notes.assert_has(&format!("updating `{COPY}`"));
 }
 
 #[test]
@@ -98,7 +96,7 @@ fn commands_can_express_an_update() {
     let source = SourceFile::new("base", edited(&spec, &levels));
     for format in [Format::Patch, Format::Pcs, Format::Crmsh] {
         let text = output(format, &spec, &ClusterContext::of(&source)).unwrap();
-        assert!(text.contains("other"), "{text}");
+        text.assert_has("other");
     }
 }
 

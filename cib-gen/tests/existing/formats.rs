@@ -22,6 +22,7 @@ use cib_model::{SourceFile, parse};
 use cib_tests::cib_file::CibFile;
 use cib_tests::run::{Invocation, RunOutput};
 use cib_tests::skip::require;
+use cib_tests::text::Assertions as _;
 use cib_tests::tools::{self, Tool};
 use summary::{normalized, patch_operations};
 
@@ -210,7 +211,7 @@ fn assert_pruning_applies(base: &str) {
     let pruning = spec(&["a", "b"]).pruning();
     let two = generate_forced(&pruning, &ClusterContext::of(&source)).unwrap();
     let expected = normalized(&two.document);
-    assert!(!two.document.contains("fence-c"), "{}", two.document);
+    two.document.assert_lacks("fence-c");
     for (format, run) in [
         (
             Format::Patch,

@@ -2,6 +2,7 @@
 
 use cib_gen::{ClusterContext, Encryption, Note, Spec};
 use cib_model::{Cluster, SourceFile, parse};
+use cib_tests::text::Assertions as _;
 
 use crate::bases::{
     MONITOR, ON, URI, ban, cib, device, edits, forced, generate, merged, nodes, pairs, spec,
@@ -12,15 +13,15 @@ fn merge_follows_indentation_and_line_endings() {
     let base = "<?xml version='1.0'?>\r\n<!-- é -->\r\n<cib epoch='1' num_updates='0' admin_epoch='0' validate-with='pacemaker-3.9'>\r\n\t<configuration>\r\n\t\t<crm_config />\r\n\t\t<nodes/>\r\n\t\t<resources>\r\n\t\t</resources>\r\n\t\t<constraints></constraints>\r\n\t</configuration>\r\n\t<status/>\r\n</cib>\r\n<!-- end -->";
     let base = format!("\u{feff}{base}");
     let document = merged(&base, &["a"]).document;
-    assert!(document.starts_with(
-        "\u{feff}<?xml version='1.0'?>\r\n<!-- é -->\r\n<cib epoch='1' num_updates='10000' "
-    ));
-    assert!(document.ends_with("</cib>\r\n<!-- end -->"));
-    assert!(document.contains("\r\n\t\t<crm_config>\r\n\t\t\t<cluster_property_set id=\"cib-bootstrap-options\">\r\n\t\t\t\t<nvpair "));
-    assert!(document.contains("\r\n\t\t</crm_config>\r\n\t\t<nodes/>\r\n\t\t<resources>\r\n\t\t\t<primitive id=\"fence-a\""));
-    assert!(document.contains(
-        "\r\n\t\t\t</primitive>\r\n\t\t</resources>\r\n\t\t<constraints>\r\n\t\t\t<rsc_location "
-    ));
+    document.assert_starts(
+        "\u{feff}<?xml version='1.0'?>\r\n<!-- é -->\r\n<cib epoch='1' num_updates='10000' ",
+    );
+    document.assert_ends("</cib>\r\n<!-- end -->");
+    document.assert_has("\r\n\t\t<crm_config>\r\n\t\t\t<cluster_property_set id=\"cib-bootstrap-options\">\r\n\t\t\t\t<nvpair ");
+    document.assert_has("\r\n\t\t</crm_config>\r\n\t\t<nodes/>\r\n\t\t<resources>\r\n\t\t\t<primitive id=\"fence-a\"");
+    document.assert_has(
+        "\r\n\t\t\t</primitive>\r\n\t\t</resources>\r\n\t\t<constraints>\r\n\t\t\t<rsc_location ",
+    );
     assert_eq!(
         document.matches('\n').count(),
         document.matches("\r\n").count()
@@ -30,7 +31,7 @@ fn merge_follows_indentation_and_line_endings() {
 #[test]
 fn a_base_on_one_line_stays_on_one_line() {
     let document = merged(&cib([""; 4]), &["a", "b"]).document;
-    assert!(!document.contains('\n'), "{document}");
+    document.assert_lacks("\n");
 }
 
 #[test]
@@ -121,10 +122,7 @@ fn new_values_are_escaped_for_the_quotes_around_them() {
     let document = generate(&spec, &ClusterContext::of(&source))
         .unwrap()
         .document;
-    assert!(
-        document.contains("value='qemu+ssh://h/system?keyfile=/&apos;k&apos;&amp;no_tty=1'"),
-        "{document}"
-    );
+    document.assert_has("value='qemu+ssh://h/system?keyfile=/&apos;k&apos;&amp;no_tty=1'");
 }
 
 #[test]
@@ -136,7 +134,7 @@ fn adds_missing_settings_to_generated_device() {
     let parsed = parse(&source).unwrap();
     let cluster = Cluster::new(&parsed, None);
     let device = &cluster.fence_devices()[0];
-    let uri = cluster.device_parameter(device, "hypervisor_uri").unwrap();
+    let uri = device.parameter("hypervisor_uri").unwrap();
     assert_eq!(
         (uri.value.as_str(), uri.pair.id.as_ref().unwrap().as_str()),
         (URI, "fence-a-hypervisor_uri-2")
@@ -150,11 +148,9 @@ fn new_ids_avoid_existing_ids() {
     let ipmi = r#"<primitive id="fence-a" class="stonith" type="fence_ipmilan"/><primitive id="fence-a-2" class="ocf" provider="p" type="t"><operations id="fence-a-3-ban"/></primitive>"#;
     let generated = merged(&cib([ON, "", ipmi, ""]), &["a"]);
     assert_eq!(generated.plan.devices[0].id, "fence-a-3");
-    assert!(
-        generated
-            .document
-            .contains(r#"<rsc_location id="fence-a-3-ban-2" rsc="fence-a-3""#)
-    );
+    generated
+        .document
+        .assert_has(r#"<rsc_location id="fence-a-3-ban-2" rsc="fence-a-3""#);
     let again = merged(&generated.document, &["a"]);
     assert_eq!(again.edits, []);
     let own = merged(&cib([ON, "", "", ""]), &["a", "a-ban", "a-monitor", "a-2"]);
@@ -196,9 +192,9 @@ fn removes_noop_action_overrides() {
     let merge = |base: String| forced(&spec(&["a"]), &base).unwrap().generated.document;
     for name in ["action", "pcmk_reboot_action", "pcmk_off_action"] {
         let pretends = merge(base(name, "monitor"));
-        assert!(!pretends.contains(name), "{pretends}");
+        pretends.assert_lacks(name);
         // An override that really fences is kept.
         let fences = merge(base(name, "off"));
-        assert!(fences.contains(name), "{fences}");
+        fences.assert_has(name);
     }
 }

@@ -11,6 +11,7 @@ use cib_gen::internal::{
 };
 use cib_gen::{Agent, ClusterContext, Encryption, Hypervisor, Spec, plan, recover};
 use cib_model::{SourceFile, parse};
+use cib_tests::text::Assertions as _;
 
 use crate::bases::{ON, board, cib, findings, host_table, merge_into, nodes, parsed_spec};
 
@@ -135,10 +136,8 @@ fn checklist_advises_against_autostart() {
     )
     .unwrap()
     .to_string();
-    assert!(
-        list.contains("No migrating domain starts") && !list.contains("Each domain starts"),
-        "{list}"
-    );
+    list.assert_has("No migrating domain starts");
+    list.assert_lacks("Each domain starts");
 }
 
 /// Returns the verdict for a guest, given the exit status of the agent on each host, and the state of its node.
@@ -182,31 +181,23 @@ fn probe_needs_every_host_and_the_running_domain() {
         ("fence-migrating-h2", None, None)
     );
     assert!(probed([0, 1], true, online).problem.is_some());
-    assert!(
-        probed([2, 2], true, online)
-            .problem
-            .unwrap()
-            .says
-            .contains("is shut off")
-    );
-    assert!(
-        probed([2, 2], false, offline)
-            .problem
-            .unwrap()
-            .says
-            .contains("none of its hypervisors")
-    );
+    probed([2, 2], true, online)
+        .problem
+        .unwrap()
+        .says
+        .assert_has("is shut off");
+    probed([2, 2], false, offline)
+        .problem
+        .unwrap()
+        .says
+        .assert_has("none of its hypervisors");
     assert_eq!(probed([2, 2], true, offline).problem, None);
-    assert!(
-        probed([2, 2], true, "")
-            .unknown
-            .unwrap()
-            .starts_with("not checked")
-    );
-    assert!(
-        probed([0, 0], true, online)
-            .unknown
-            .unwrap()
-            .contains("runs twice")
-    );
+    probed([2, 2], true, "")
+        .unknown
+        .unwrap()
+        .assert_starts("not checked");
+    probed([0, 0], true, online)
+        .unknown
+        .unwrap()
+        .assert_has("runs twice");
 }

@@ -6,6 +6,7 @@
 )]
 
 use cib_gen::{Problem, Spec};
+use cib_tests::text::Assertions as _;
 
 use crate::bases::{
     ON, ban, board, cib, device, findings, host_table, merge_into, nodes, note_text, parsed_spec,
@@ -40,8 +41,8 @@ fn old_host_loses_its_second_level() {
     for before in [first_generation(), from_pcs] {
         let after =
             merge_into(&with_boards(&[("h9", "'a'"), ("h2", "'b', 'c'")]), &before).unwrap();
-        assert!(!after.document.contains("h1"), "{}", after.document);
-        assert!(note_text(&after).contains("removing `fence-host-h1`"));
+        after.document.assert_lacks("h1");
+        note_text(&after).assert_has("removing `fence-host-h1`");
         assert_eq!(findings(&after.document), [""; 0]);
     }
 }
@@ -49,12 +50,10 @@ fn old_host_loses_its_second_level() {
 #[test]
 fn guest_outside_specification_keeps_its_fencing() {
     let after = merge_into(&with_boards(&[("h1", "'a', 'b'")]), &first_generation()).unwrap();
-    assert!(note_text(&after).contains("`fence-host-h2` no longer fences `b`"));
-    assert!(
-        after
-            .document
-            .contains(r#"target="c" index="2" devices="fence-host-h2""#)
-    );
+    note_text(&after).assert_has("`fence-host-h2` no longer fences `b`");
+    after
+        .document
+        .assert_has(r#"target="c" index="2" devices="fence-host-h2""#);
     assert_eq!(findings(&after.document), [""; 0]);
 }
 
@@ -82,9 +81,9 @@ fn warns_about_users_board_after_a_move() {
         .replace("external/libvirt", "fence_ipmilan");
     let on = |host| parsed_spec(&host_table(host, "guests = ['a']"));
     let before = merge_into(&on("h1"), &base(&own, "")).unwrap();
-    assert!(!note_text(&before).contains("has left"));
+    note_text(&before).assert_lacks("has left");
     let after = merge_into(&on("h2"), &before.document).unwrap();
-    assert!(note_text(&after).contains("`a` has left `h1`, but `own` still fences it"));
+    note_text(&after).assert_has("`a` has left `h1`, but `own` still fences it");
 }
 
 #[test]
@@ -108,10 +107,8 @@ fn adoption_replaces_only_contradictions() {
         &base(&own, &ban("own", "a", "-INFINITY")),
     )
     .unwrap();
-    assert!(
-        note_text(&after)
-            .contains("in `own`, `ipaddr` changes from `h0` to `h1`, `port=old` is removed\n")
-    );
+    note_text(&after)
+        .assert_has("in `own`, `ipaddr` changes from `h0` to `h1`, `port=old` is removed\n");
     for (text, is_there) in [
         (monitor, true),
         ("login_timeout", true),
@@ -136,5 +133,5 @@ fn second_level_without_outlet_asks_for_plug() {
         &format!("guests = ['a']\n{}", board("h1").replace("ipmilan", "apc")),
     );
     let error = merge_into(&parsed_spec(&table), &base("", "")).unwrap_err();
-    assert!(error.problem.help().unwrap().starts_with("set `plug`"));
+    error.problem.help().unwrap().assert_starts("set `plug`");
 }

@@ -4,6 +4,7 @@ use cib_gen::{
     ClusterContext, Error, Problem, ReviewOptions, Reviewed, Safety, Spec, generate_reviewed,
 };
 use cib_model::SourceFile;
+use cib_tests::text::Assertions as _;
 
 use crate::bases::{ON, cib, merged, nodes, online, option, parsed_spec, spec, with_status};
 
@@ -45,8 +46,8 @@ fn warning_ids(result: &Reviewed) -> Vec<String> {
 fn new_guest_gets_its_device_and_a_warning() {
     let result = merge(&spec(&["a", "b", "C"]), &pair(ON), "c", 12).unwrap();
     let document = &result.generated.document;
-    assert!(document.contains(r#"rsc="fence-c" node="c""#), "{document}");
-    assert!(!document.contains(r#"uname="c""#), "{document}");
+    document.assert_has(r#"rsc="fence-c" node="c""#);
+    document.assert_lacks(r#"uname="c""#);
     assert_eq!(result.safety, Safety::NeedsAttention);
 
     let ids = warning_ids(&result);

@@ -11,6 +11,7 @@ use cib_gen::{ClusterContext, Generated, Note, Problem};
 use cib_model::{Cluster, SourceFile, Version, facts, parse, schema};
 use cib_tests::cib_file::CibFile;
 use cib_tests::skip::require;
+use cib_tests::text::Assertions as _;
 use cib_tests::tools::Tool;
 
 use crate::bases::{ON, cib, generate, merged, nodes, only_node, refused, spec};
@@ -43,7 +44,7 @@ fn assert_accepted(base: &str) -> String {
     let file = CibFile::with(base.as_bytes()).unwrap();
     let ran = file.replace(document.as_str()).unwrap();
     assert_eq!(ran.code, 0, "{base}\n{document}\n{ran:?}");
-    assert!(file.text().unwrap().contains("fence-a"));
+    file.text().unwrap().assert_has("fence-a");
     document
 }
 
@@ -87,10 +88,10 @@ fn preserves_pacemaker_1_syntax() {
     for schema in ["pacemaker-1.2", "pacemaker-2.10"] {
         let base = OLD.replace("pacemaker-1.2", schema);
         let document = assert_accepted(&base);
-        assert!(document.contains(r#"name="stonith-enabled" value="true""#));
-        assert!(!document.contains("fencing-enabled"));
-        assert!(document.contains("<master id=\"m\">"));
-        assert!(document.contains(&format!("validate-with=\"{schema}\"")));
+        document.assert_has(r#"name="stonith-enabled" value="true""#);
+        document.assert_lacks("fencing-enabled");
+        document.assert_has("<master id=\"m\">");
+        document.assert_has(&format!("validate-with=\"{schema}\""));
     }
     let generated = merged(OLD, &["a", "b"]);
     assert_eq!(generated.plan.version, Version::new(1, 1, 18));
@@ -112,7 +113,7 @@ fn rejects_schema_unsupported_by_release() {
         let (problem, place) = refused(&base, &["a"]);
         assert!(matches!(problem, Problem::Unread { .. }), "{problem:?}");
         assert_eq!(place, schema);
-        assert!(problem.help().unwrap().contains("cibadmin --upgrade"));
+        problem.help().unwrap().assert_has("cibadmin --upgrade");
         let ran = CibFile::empty().unwrap().replace(base.as_str()).unwrap();
         assert_eq!(ran.code, 78, "{schema}");
         // Pacemaker 1 reads all of them.

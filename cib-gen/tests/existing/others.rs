@@ -2,6 +2,7 @@
 
 use cib_gen::{ClusterContext, Encryption, Note, Problem, Spec};
 use cib_model::SourceFile;
+use cib_tests::text::Assertions as _;
 
 use crate::bases::{MONITOR, ON, URI, ban, cib, device, generate, merged, nodes, option, refused};
 
@@ -119,7 +120,8 @@ fn ban_overrules_but_keeps_user_constraint() {
         let base = cib([ON, &nodes(&["a", "b"]), &own, &theirs]);
         let generated = merged(&base, &["a", "b"]);
         let new = r#"<rsc_location id="fence-a-ban" rsc="fence-a" node="a" score="-INFINITY"/>"#;
-        assert!(generated.document.contains(&theirs) && generated.document.contains(new));
+        generated.document.assert_has(&theirs);
+        generated.document.assert_has(new);
         let note = Note::BanOverrules {
             constraint: "l1".to_owned(),
             device: "fence-a".to_owned(),
@@ -132,7 +134,7 @@ fn ban_overrules_but_keeps_user_constraint() {
     let theirs = ban("fence-a", "A", "-INFINITY").replace("fence-a-l", "l1");
     let base = cib([ON, &nodes(&["a", "b"]), &own, &theirs]);
     let document = merged(&base, &["a", "b"]).document;
-    assert!(!document.contains("fence-a-ban"), "{document}");
+    document.assert_lacks("fence-a-ban");
 }
 
 #[test]

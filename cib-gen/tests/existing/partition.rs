@@ -3,6 +3,7 @@
 use cib_gen::{ClusterContext, Format, ReviewOptions, generate_reviewed};
 use cib_lint::hazards::HazardKind;
 use cib_model::SourceFile;
+use cib_tests::text::Assertions as _;
 
 use crate::bases::{ON, cib, merged, nodes, online, option, reviewed, spec, with_status};
 use crate::review::assert_refused;
@@ -46,7 +47,7 @@ fn refusal_names_the_ways_on_in_every_format() {
             "checked that it is off",
             "`--force=gen/no-quorum`",
         ] {
-            assert!(text.contains(part), "{part}: {text}");
+            text.assert_has(part);
         }
 
         options.forced_ids = "gen/no-quorum".parse().unwrap();

@@ -1,6 +1,7 @@
 //! The distribution decides the default agent.
 
 use cib_gen::Problem;
+use cib_tests::text::Assertions as _;
 
 use crate::bases::{ON, cib, findings, host_table, merge_into, nodes, option, parsed_spec, spec};
 
@@ -40,7 +41,7 @@ fn asks_for_the_key_that_fence_virsh_needs() {
         "{error}"
     );
     let help = error.problem.help().unwrap();
-    assert!(help.contains("`lxc+ssh://root@h/?keyfile="), "{help}");
+    help.assert_has("`lxc+ssh://root@h/?keyfile=");
 }
 
 #[test]

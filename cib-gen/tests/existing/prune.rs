@@ -10,6 +10,7 @@ use cib_model::SourceFile;
 use cib_model::text::apply_edits;
 use cib_tests::cib_file::CibFile;
 use cib_tests::skip::require;
+use cib_tests::text::Assertions as _;
 use cib_tests::tools::Tool;
 
 use crate::bases::{ON, cib, generate, generate_forced, merged, nodes, spec};
@@ -93,7 +94,7 @@ fn cibadmin_accepts_pruned_configuration() {
     let file = CibFile::with(base.as_bytes()).unwrap();
     let ran = file.replace(document).unwrap();
     assert_eq!(ran.code, 0, "{ran:?}");
-    assert!(!file.text().unwrap().contains("fence-c"));
+    file.text().unwrap().assert_lacks("fence-c");
 }
 
 /// Prunes the guest `c`, checks what is removed, and returns the base and the result.
@@ -133,10 +134,11 @@ fn layout_change_prunes_devices_and_keeps_delay() {
         generated.plan.devices[0].parameter("pcmk_delay_base"),
         Some("a:10s")
     );
-    assert!(!generated.document.contains("fence-a"));
+    generated.document.assert_lacks("fence-a");
     let back = pruned(&generated.document, &each);
     assert_eq!(back.plan.notes, [pruned_note("fence-h")]);
-    assert!(back.document.contains("fence-b-ban") && !back.document.contains("fence-h"));
+    back.document.assert_has("fence-b-ban");
+    back.document.assert_lacks("fence-h");
     assert_eq!(merge(&each, &back.document).unwrap().edits, []);
     // Without pruning, the devices of the same guests are replaced too.
     let both = merge(&one, &fresh(&each)).unwrap();
@@ -235,7 +237,7 @@ fn prunes_only_generated_devices() {
     let base = cib([ON, "", &theirs.concat(), ""]);
     let generated = pruned(&base, &spec(&["a"]));
     for device in &theirs {
-        assert!(generated.document.contains(device), "{device}");
+        generated.document.assert_has(device);
     }
     let monitored = |id: &str, hosts| {
         let monitor = crate::bases::MONITOR.replace(r#"id="m""#, &format!(r#"id="{id}-m""#));
@@ -250,7 +252,7 @@ fn prunes_only_generated_devices() {
     let generated = pruned(&base, &spec(&["a"]));
     for id in ["fence-z-2", "fence-h9", "fence-h8"] {
         assert!(generated.plan.notes.contains(&pruned_note(id)), "{id}");
-        assert!(!generated.document.contains(id), "{id}");
+        generated.document.assert_lacks(id);
     }
 }
 
@@ -281,7 +283,7 @@ fn cibadmin_accepts_update_of_referenced_device() {
     let file = CibFile::with(base.as_bytes()).unwrap();
     let ran = file.replace(document).unwrap();
     assert_eq!(ran.code, 0, "{ran:?}");
-    assert!(file.text().unwrap().contains(uri));
+    file.text().unwrap().assert_has(uri);
 }
 
 /// Changes the URI of a device that other elements refer to. Returns the base, the result and the new URI.
@@ -311,8 +313,10 @@ fn check_update_of_referenced_device() -> (String, String, &'static str) {
     let (before, behind) = same.split_once("    </resources>").unwrap();
     let (_, constraints) = behind.split_once("    </constraints>").unwrap();
     assert!(generated.configuration.starts_with(before.trim_end()));
-    assert!(generated.configuration.ends_with(constraints));
+    generated.configuration.assert_ends(constraints);
     // An alert already uses the id that the device would get.
-    assert!(generated.document.contains(r#"<primitive id="fence-d-2""#));
+    generated
+        .document
+        .assert_has(r#"<primitive id="fence-d-2""#);
     (base, generated.document, uri)
 }

@@ -12,6 +12,7 @@ use cib_gen::{
 };
 use cib_model::SourceFile;
 use cib_tests::sample_size::{sample_or_full, sweep_size};
+use cib_tests::text::Assertions as _;
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
@@ -176,14 +177,9 @@ fn recovers_foreign_devices_and_notes_differences() {
         "{found:?}"
     );
     let text = found.to_toml();
-    assert!(
-        text.starts_with("# merging this into the original configuration would fail: "),
-        "{text}"
-    );
-    assert!(
-        text.contains("--adopt") && text.ends_with(expected),
-        "{text}"
-    );
+    text.assert_starts("# merging this into the original configuration would fail: ");
+    text.assert_has("--adopt");
+    text.assert_ends(expected);
 }
 
 #[test]
@@ -244,7 +240,7 @@ fn recovers_fence_virt_transport() {
     };
     // Without a transport parameter, the agent uses the VM channel.
     let text = toml(&cib([ON, "", &virt(("timeout", "20")), ""]));
-    assert!(text.contains("channel_address = \"10.0.2.179\""), "{text}");
+    text.assert_has("channel_address = \"10.0.2.179\"");
     let error = recovered(&cib([ON, "", &virt(("ipaddr", "h1")), ""])).unwrap_err();
     assert_eq!(
         error.to_string(),
@@ -305,10 +301,8 @@ fn omits_and_notes_secrets() {
     assert!(found.notes.contains(&secret("passwd")), "{found:?}");
     assert!(found.notes.contains(&secret("login")), "{found:?}");
     let text = found.to_toml();
-    assert!(
-        !text.contains("hunter2") && text.contains("# `fence-a` has a secret `passwd`"),
-        "{text}"
-    );
+    text.assert_lacks("hunter2");
+    text.assert_has("# `fence-a` has a secret `passwd`");
     let uri = base.replace("lxc+ssh://h/", "lxc+ssh://root:hunter2@h/");
     let error = recovered(&uri).unwrap_err();
     assert!(matches!(error.problem, Problem::NotSaid { .. }), "{error}");
@@ -341,7 +335,7 @@ fn rejects_or_notes_inexpressible_devices() {
     assert_eq!(found.spec.guests().len(), 1);
     let policy = option("x", "no-quorum-policy", "whatever");
     let found = recovered(&cib([&format!("{ON}{policy}"), "", &good, ""])).unwrap();
-    assert!(!found.to_toml().contains("no-quorum-policy"));
+    found.to_toml().assert_lacks("no-quorum-policy");
 }
 
 prop_compose! {
@@ -472,11 +466,7 @@ fn recovers_random_delay_despite_foreign_devices() {
     );
     let board = r#"<primitive id="board" class="stonith" type="fence_ipmilan"><instance_attributes id="bp"><nvpair id="b1" name="ip" value="bmc"/><nvpair id="b2" name="pcmk_host_list" value="a"/></instance_attributes></primitive></resources>"#;
     let base = generate_document(&spec, &["a", "b"]).replace("</resources>", board);
-    assert!(
-        toml(&base).starts_with("delay-max = \"12s\"\n"),
-        "{}",
-        toml(&base)
-    );
+    toml(&base).assert_starts("delay-max = \"12s\"\n");
 }
 
 #[test]
@@ -515,15 +505,15 @@ fn notes_second_level_of_unknown_host() {
 fn does_not_recover_noop_action() {
     let text = "[[hypervisor]]\nuri = \"lxc+ssh://root@h/\"\nparameters = { pcmk_reboot_action = \"off\" }\nguests = [\"a\", \"b\"]\n";
     let base = generate_document(&spec(text), &["a", "b"]).replace("\"off\"", "\"status\"");
-    assert!(base.contains("\"status\""));
+    base.assert_has("\"status\"");
     let recovered = recovered(&base).unwrap();
-    assert!(!recovered.spec.to_toml().contains("status"));
+    recovered.spec.to_toml().assert_lacks("status");
     assert!(matches!(recovered.notes[..], [Note::WouldChange { .. }]));
     let merged = generate(
         &recovered.spec,
         &ClusterContext::of(&SourceFile::new("base", base)),
     );
-    assert!(!merged.unwrap().document.contains("\"status\""));
+    merged.unwrap().document.assert_lacks("\"status\"");
 }
 
 #[test]

@@ -7,6 +7,7 @@
 
 use cib_gen::{ClusterContext, Error, Message, ReviewOptions, Reviewed, Spec, generate_reviewed};
 use cib_model::SourceFile;
+use cib_tests::text::Assertions as _;
 
 use crate::bases::{
     ON, URI, cib, corosync_conf, forced, merge_into, nodes, online, option, parsed_spec, spec,
@@ -44,16 +45,11 @@ fn refuses_while_a_leaving_node_is_online() {
             let error = merge(&spec, &base, after).unwrap_err();
             let node = before[count - 1];
             assert_eq!(error.ids(), ["gen/node-still-online"]);
-            assert!(
-                error
-                    .to_string()
-                    .starts_with(&format!("`{node}` is still online"))
-            );
+            error
+                .to_string()
+                .assert_starts(&format!("`{node}` is still online"));
             let help = error.problem.help().unwrap();
-            assert!(
-                help.starts_with(&format!("stop the cluster on `{node}`")),
-                "{help}"
-            );
+            help.assert_starts(&format!("stop the cluster on `{node}`"));
         }
     }
 }
@@ -99,7 +95,7 @@ fn pruning_a_removed_node_asks_for_restarts() {
             let result = forced(&with_layout(layout, &ALL[..2]).pruning(), &base).unwrap();
             let note = restart_note(&result).unwrap();
             assert!(note.text.contains("`c` returns"), "{note}");
-            assert!(note.help.unwrap().contains("each remaining node in turn"));
+            note.help.unwrap().assert_has("each remaining node in turn");
         }
     }
 }

@@ -5,6 +5,8 @@
     reason = "this file has only tests and their helpers"
 )]
 
+use cib_tests::text::Assertions as _;
+
 use crate::bases::{ON, URI, ban, cib, device, nodes, parsed_spec, reviewed, with_section};
 
 fn base(hostlist: &str, constraints: &str) -> String {
@@ -18,7 +20,7 @@ fn removal_help(base: &str) -> Option<String> {
         "agent = 'fence_virsh'\n[[hypervisor]]\nuri = '{URI}?keyfile=/k'\nguests = ['a', 'b']"
     );
     let result = reviewed(&parsed_spec(&spec), base).unwrap();
-    assert!(result.generated.document.contains(r#"id="st""#));
+    result.generated.document.assert_has(r#"id="st""#);
     let mut notes = result.notes().into_iter();
     notes
         .find(|note| note.text.starts_with("`st` is no longer needed"))?
@@ -43,7 +45,7 @@ fn removes_the_ban_before_the_device() {
 fn has_no_commands_if_more_refers_to_the_device() {
     let tag = r#"<tag id="t"><obj_ref id="st"/></tag>"#;
     let help = removal_help(&with_section(&base("a", ""), "tags", tag)).unwrap();
-    assert!(help.ends_with("and all references to it"), "{help}");
+    help.assert_ends("and all references to it");
 }
 
 #[test]

@@ -13,6 +13,7 @@ use cib_model::cib::Attr;
 use cib_model::value::DateTime;
 use cib_model::{SourceFile, parse};
 use cib_tests::skip::require;
+use cib_tests::text::Assertions as _;
 use cib_tests::tools::{self, Tool};
 
 use crate::bases::{
@@ -132,7 +133,9 @@ fn opt_ins_follow_joining_and_leaving_nodes() {
 fn does_not_prune_ban_with_similar_id() {
     let own = ban("fence-a", "a", "-INFINITY").replace("fence-a-l", "fence-a-on-a");
     let base = opt_in(&ABC, &device_of_a("fence-a", ""), &own);
-    assert!(settled(&base, spec(&ABC).pruning()).document.contains(&own));
+    settled(&base, spec(&ABC).pruning())
+        .document
+        .assert_has(&own);
 }
 
 #[test]
@@ -219,13 +222,14 @@ fn copied_levels_are_recovered_and_pruned() {
         pruned
     };
     let pruned = prune(&generated.document);
-    assert!(pruned.contains(KDUMP_LEVEL) && pruned.contains("fence-a-level-1-copy"));
-    assert!(!pruned.contains("fence-c"), "{pruned}");
+    pruned.assert_has(KDUMP_LEVEL);
+    pruned.assert_has("fence-a-level-1-copy");
+    pruned.assert_lacks("fence-c");
     // Without the copy, the user's own level would no longer follow kdump.
     let own = r#"<fencing-level id="own" target="c" index="3" devices="kd"/></fencing-topology>"#;
     let extended = generated.document.replace("</fencing-topology>", own);
     let pruned = prune(&extended);
-    assert!(pruned.contains("fence-c-level-1-copy"), "{pruned}");
+    pruned.assert_has("fence-c-level-1-copy");
 }
 
 /// Returns `a`, `b` and `c`, with this attribute turned on for `b` and `c`.
@@ -314,15 +318,13 @@ fn warning_depends_on_the_status() {
     };
     let standby = r#"<transient_attributes id="1"><instance_attributes id="s"><nvpair id="s1" name="standby" value="on"/></instance_attributes></transient_attributes>"#;
     let base = with_status(&cib([ON, &nodes(&["a", "b"]), "", ""]), &state(standby));
-    assert!(
-        warnings(&base, &["a", "b"])
-            .concat()
-            .contains("`b` is in standby mode")
-    );
+    warnings(&base, &["a", "b"])
+        .concat()
+        .assert_has("`b` is in standby mode");
     let running = r#"<lrm id="1"><lrm_resources><lrm_resource id="fence-a" class="stonith" type="external/libvirt"><lrm_rsc_op id="fence-a_last_0" operation="start" call-id="2" rc-code="0" op-status="0" interval="0" transition-key="1:1:0:x"/></lrm_resource></lrm_resources></lrm>"#;
     let base = with_default(&plain(&device_of_a("fence-a", "")), "is-managed", "false");
     let told = warnings(&with_status(&base, &state(running)), &ABC).concat();
-    assert!(told.starts_with("`fence-b`, `fence-c` will stay"), "{told}");
+    told.assert_starts("`fence-b`, `fence-c` will stay");
 }
 
 #[test]

@@ -7,6 +7,7 @@
 
 use cib_gen::{Note, Problem, Safety, Spec};
 use cib_lint::hazards::HazardKind;
+use cib_tests::text::Assertions as _;
 
 use crate::bases::{
     ON, WEB, cib, forced, history, host_table, merge_into, merged, meta, nodes, note_text, online,
@@ -128,7 +129,7 @@ fn refuses_fence_race_unless_both_delays_are_stated() {
         HazardKind::FenceRace,
     );
     let stated = reviewed(&spec(protects_a, protects_b), &base).unwrap();
-    assert!(note_text(&stated.generated).contains("the same 10s fencing delay"));
+    note_text(&stated.generated).assert_has("the same 10s fencing delay");
 }
 
 #[test]
@@ -156,10 +157,8 @@ fn warns_about_stated_domain_and_survivor() {
 
     let machine = "`a` is now fenced as domain `new` through `h` (was domain `a`)";
     let notes = note_text(&result.generated);
-    assert!(
-        notes.contains(machine) && notes.contains("`b` now survives a split (before: `a`)"),
-        "{notes}"
-    );
+    notes.assert_has(machine);
+    notes.assert_has("`b` now survives a split (before: `a`)");
     assert!(
         result
             .comparison
@@ -180,10 +179,7 @@ fn warns_about_another_key_of_a_multicast_device() {
     let first = reviewed(&with_key("/etc/cluster/one.key"), &running(ON, "", "")).unwrap();
     let result = reviewed(&with_key("/etc/cluster/two.key"), &first.generated.document).unwrap();
     let notes = note_text(&result.generated);
-    assert!(
-        notes.contains("`a` may be fenced through another machine: `key_file`"),
-        "{notes}"
-    );
+    notes.assert_has("`a` may be fenced through another machine: `key_file`");
 }
 
 #[test]
@@ -191,7 +187,7 @@ fn unpredicted_outcome_is_unknown_and_gets_warning() {
     let base = running(&off(), &unordered_group(), &history("start", 0));
     let result = reviewed(&spec(&["a", "b"]), &base).unwrap();
     assert_eq!(result.safety, Safety::Unknown);
-    assert!(note_text(&result.generated).contains("is not checked, because the group `g`"));
+    note_text(&result.generated).assert_has("is not checked, because the group `g`");
 }
 
 #[test]
@@ -236,10 +232,8 @@ fn broken_fencing_is_refused_if_it_worked_before() {
     let swapped = spec(&["a:b", "b:a"]);
     let first = reviewed(&swapped, &running(ON, "", "")).unwrap();
     assert_eq!(first.safety, Safety::NeedsAttention);
-    assert!(
-        note_text(&first.generated)
-            .contains("`a` cannot be fenced, because a fence device may power off the wrong node")
-    );
+    note_text(&first.generated)
+        .assert_has("`a` cannot be fenced, because a fence device may power off the wrong node");
 
     let working = merged(&running(ON, "", ""), &["a", "b"]).document;
     assert_refused(&swapped, &working, HazardKind::FencingLost);
@@ -282,7 +276,7 @@ fn refuses_replacement_during_action() {
         (Safety::NeedsAttention, Some(problem))
     );
 
-    assert!(note_text(&result.generated).contains("is in progress"));
+    note_text(&result.generated).assert_has("is in progress");
 }
 
 #[test]

@@ -4,6 +4,7 @@ use cib_gen::{
     ClusterContext, Encryption, Parameter, ReviewOptions, Spec, generate_reviewed, plan,
 };
 use cib_model::SourceFile;
+use cib_tests::text::Assertions as _;
 
 use crate::bases::generate;
 
@@ -20,7 +21,8 @@ fn redacts_possible_password_in_errors() {
         generate(&spec, &base).unwrap_err(),
         plan(&spec, &base).err()
     );
-    assert!(told.contains("****") && !told.contains("Quagga"), "{told}");
+    told.assert_has("****");
+    told.assert_lacks("Quagga");
 }
 
 #[test]
@@ -33,7 +35,7 @@ fn debug_of_results_has_no_password() {
     let base = SourceFile::new("cib.xml", text);
     let options = ReviewOptions::default();
     let mut reviewed = generate_reviewed(&spec, &ClusterContext::of(&base), options).unwrap();
-    assert!(reviewed.generated.document.contains("Quagga"));
+    reviewed.generated.document.assert_has("Quagga");
     reviewed.generated.plan.devices[0]
         .parameters
         .push(Parameter {
@@ -42,8 +44,6 @@ fn debug_of_results_has_no_password() {
         });
 
     let shown = format!("{reviewed:?}");
-    assert!(
-        shown.contains("qemu+ssh://root@host/system") && !shown.contains("Quagga"),
-        "{shown}"
-    );
+    shown.assert_has("qemu+ssh://root@host/system");
+    shown.assert_lacks("Quagga");
 }

@@ -169,8 +169,8 @@ fn fencing_of_guests(spec: &Spec, document: &str) -> Vec<String> {
         for step in cluster.fencing_steps(node).unwrap() {
             for entry in &step.devices {
                 let device = entry.device.unwrap();
-                let mut values: Vec<_> = cluster
-                    .parameters_of(device)
+                let mut values: Vec<_> = device
+                    .parameters()
                     .iter()
                     .map(|it| (it.name, it.value.as_str()))
                     .collect();

@@ -2,6 +2,7 @@
 
 use cib_gen::{ClusterContext, Format, Note, ReviewOptions, generate_reviewed};
 use cib_model::SourceFile;
+use cib_tests::text::Assertions as _;
 
 use crate::bases::{
     ON, WEB, cib, forced, history, merged, nodes, online, option, pending, spec, with_status,
@@ -27,16 +28,14 @@ fn pair(options: &str, resources: &str, constraints: &str) -> String {
 #[test]
 fn base_without_node_states_gets_a_margin() {
     let generated = merged(&pair("", "", ""), &["a", "b"]);
-    assert!(
-        generated
-            .document
-            .ends_with("</configuration><status/></cib>")
-    );
-    assert!(generated.document.contains(r#"num_updates="10007""#));
+    generated
+        .document
+        .assert_ends("</configuration><status/></cib>");
+    generated.document.assert_has(r#"num_updates="10007""#);
 
     // The cluster must reject a document that lacks its tickets.
     let generated = merged(&pair("", "", TICKET), &["a", "b"]);
-    assert!(generated.document.contains(r#"num_updates="7""#));
+    generated.document.assert_has(r#"num_updates="7""#);
 }
 
 #[test]
@@ -79,11 +78,8 @@ fn base_with_node_states_keeps_status_and_version() {
         ),
     ] {
         let first = merge(&with_status(base, &status));
-        assert!(
-            first.ends_with(&format!("<status>{status}</status></cib>")),
-            "{first}"
-        );
-        assert!(first.contains(r#"epoch="5" num_updates="7""#), "{first}");
+        first.assert_ends(&format!("<status>{status}</status></cib>"));
+        first.assert_has(r#"epoch="5" num_updates="7""#);
         assert_eq!(merge(&first), first);
     }
 }

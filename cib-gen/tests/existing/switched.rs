@@ -8,6 +8,7 @@
 
 use cib_gen::{ClusterContext, Encryption, Error, Generated, Note, Spec};
 use cib_model::SourceFile;
+use cib_tests::text::Assertions as _;
 
 use crate::bases::{ON, cib, findings, generate, nodes};
 
@@ -56,7 +57,7 @@ fn stale_second_level_does_not_remove_delay() {
     let before = generate_document(&format!("{DISK}{VIRSH}"), &two_node_cib());
     let after = merge(VIRSH, &before, false).unwrap();
     assert_eq!(delays(&after), [("fence-a", "10s")]);
-    assert!(!after.document.contains("fence_sbd"));
+    after.document.assert_lacks("fence_sbd");
 }
 
 #[test]
@@ -101,13 +102,9 @@ fn prune_removes_stale_second_level_completely() {
         ("", format!("{second}{other}")),
     ] {
         let before = generate_document(&format!("{head}{guests}"), &plain);
-        assert!(before.contains("fencing-level"));
+        before.assert_has("fencing-level");
         let after = merge(VIRSH, &before, true).unwrap();
-        assert!(
-            !after.document.contains("<fencing-level"),
-            "{}",
-            after.document
-        );
+        after.document.assert_lacks("<fencing-level");
         let again = merge(VIRSH, &after.document, true).unwrap();
         assert_eq!(again.edits, []);
         assert_eq!(findings(&after.document), [""; 0]);
@@ -162,7 +159,7 @@ fn moved_guest_loses_device_of_old_host() {
         .map(|own| own.id.as_str())
         .collect();
     assert_eq!(ids, ["fence-h1", "fence-b"]);
-    assert!(!after.document.contains("fence-h2"), "{}", after.document);
+    after.document.assert_lacks("fence-h2");
 }
 
 #[test]
@@ -221,10 +218,8 @@ fn prune_keeps_handmade_device_of_another_host() {
         &[("hostlist", "c"), ("hypervisor_uri", "lxc+ssh://h9/")],
         "",
     );
-    assert!(
-        merge(VIRSH, &cib([ON, &nodes(&["a", "b", "c"]), &own, ""]), true)
-            .unwrap()
-            .document
-            .contains(&own)
-    );
+    merge(VIRSH, &cib([ON, &nodes(&["a", "b", "c"]), &own, ""]), true)
+        .unwrap()
+        .document
+        .assert_has(&own);
 }

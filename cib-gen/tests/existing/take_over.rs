@@ -12,6 +12,7 @@ use cib_lint::fencing::{Coverage, FencingCheck};
 use cib_model::text::{Edit, apply_edits};
 use cib_model::{Cluster, SourceFile, parse};
 use cib_tests::sample_size::sweep;
+use cib_tests::text::Assertions as _;
 use cib_tests::{cases, corpus};
 
 use crate::bases::{
@@ -275,7 +276,7 @@ fn default_delay_does_not_compete_with_priorities() {
     let options = format!("{ON}{}", option("p", "priority-fencing-delay", "10s"));
     let generated = merged(&cib([&options, &nodes(&["a", "b"]), "", ""]), &["a", "b"]);
     assert_eq!(generated.plan.notes, [Note::PriorityDecides]);
-    assert!(!generated.document.contains("pcmk_delay_base"));
+    generated.document.assert_lacks("pcmk_delay_base");
 }
 
 #[test]
@@ -288,7 +289,7 @@ fn forgotten_domain_is_refused_with_its_name() {
             "{error}"
         );
     }
-    assert!(!merged(&ours, &["a:a", "b"]).document.contains("vm-a"));
+    merged(&ours, &["a:a", "b"]).document.assert_lacks("vm-a");
 }
 
 #[test]
@@ -308,10 +309,7 @@ fn device_with_foreign_settings_belongs_to_user() {
 fn takes_over_device_without_host_list() {
     let bare = |id: &str| format!(r#"<primitive id="{id}" class="stonith" type="fence_xvm"/>"#);
     let result = take_over(&pair(&bare("xvm"))).unwrap();
-    assert!(
-        result.contains(r#"name="pcmk_host_map" value="a:a;b:b""#),
-        "{result}"
-    );
+    result.assert_has(r#"name="pcmk_host_map" value="a:a;b:b""#);
     assert_eq!(result.matches("<primitive").count(), 1);
 
     let error = take_over(&pair(&(bare("one") + &bare("two")))).unwrap_err();
@@ -335,7 +333,7 @@ fn ban_shows_target_of_device_without_host_list() {
         ["a", "b"].map(|node| crate::bases::ban(&format!("fence-{node}"), node, "-INFINITY"));
     let result = take_over(&cib([ON, &nodes(&["a", "b"]), &devices, &bans.concat()])).unwrap();
     assert_eq!(result.matches("<primitive").count(), 2);
-    assert!(result.contains(r#"value="a:vm-a""#), "{result}");
+    result.assert_has(r#"value="a:vm-a""#);
     assert_eq!(survivor(&result).unwrap(), "b");
 
     // Without the bans, the devices stay, and their delays leave the split open.
@@ -358,7 +356,7 @@ fn saved_start_failure_changes_no_verdict() {
         </lrm_resource></lrm_resources></lrm></node_state></status>"#;
     let base = pair(&(virsh("a", &[]) + &virsh("b", &[]))).replace("<status/>", status);
     let document = take_over(&base).unwrap();
-    assert!(document.contains("last_failure"), "{document}");
+    document.assert_has("last_failure");
 
     let sources = [SourceFile::new("cib.xml", document)];
     let saved = FencingCheck::new(&sources, &cib_lint::Config::standard()).unwrap();

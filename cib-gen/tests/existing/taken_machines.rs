@@ -6,6 +6,7 @@
 )]
 
 use cib_gen::Spec;
+use cib_tests::text::Assertions as _;
 
 use crate::bases::{
     ON, URI, ban, board, cib, device, forced, host_table, nodes, parsed_spec, reviewed, spec,
@@ -65,10 +66,8 @@ fn refusal_says_how_to_correct_an_earlier_swap() {
         "{error}"
     );
     let help = error.problem.help().unwrap();
-    assert!(
-        help.contains("corrects an earlier swap") && help.ends_with(&format!("`--force={ID}`")),
-        "{help}"
-    );
+    help.assert_has("corrects an earlier swap");
+    help.assert_ends(&format!("`--force={ID}`"));
 }
 
 #[test]
@@ -185,5 +184,5 @@ fn domain_with_the_name_of_another_node_is_explained() {
             .contains("the domain of `b` is also named `a`"),
         "{error}"
     );
-    assert!(!error.problem.help().unwrap().contains("template"));
+    error.problem.help().unwrap().assert_lacks("template");
 }

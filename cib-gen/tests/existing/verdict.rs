@@ -12,6 +12,7 @@ use cib_lint::fencing::{FencingCheck, FencingReport};
 use cib_lint::{Config, Linter, ReportedFinding, Severity};
 use cib_model::SourceFile;
 use cib_tests::sample_size::{sample_or_full, sweep_size};
+use cib_tests::xml::nvpairs;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
@@ -98,17 +99,6 @@ const LOCATIONS: &[&str] = &[
     r#"><rule id="r#" score="-INFINITY"><expression id="e#" attribute="pingd" operation="not_defined"/></rule>"#,
 ];
 
-fn pairs(owner: &str, pairs: &[(&str, &str)]) -> String {
-    pairs.iter().fold(String::new(), |mut xml, (name, value)| {
-        write!(
-            xml,
-            r#"<nvpair id="{owner}-{name}" name="{name}" value="{value}"/>"#
-        )
-        .unwrap();
-        xml
-    })
-}
-
 prop_compose! {
     /// Generates a cluster with random devices of these kinds, location constraints and levels, and its node count.
     fn cluster(kinds: Vec<Kind>)(
@@ -120,7 +110,7 @@ prop_compose! {
     ) -> (String, usize) {
         let nodes = &NODES[..count];
         let mut xml = String::from(r#"<cib validate-with="pacemaker-3.9" crm_feature_set="3.16.2" admin_epoch="0" epoch="1" num_updates="0"><configuration>"#);
-        write!(xml, r#"<crm_config><cluster_property_set id="cib-bootstrap-options">{}</cluster_property_set></crm_config><nodes>"#, pairs("o", options)).unwrap();
+        write!(xml, r#"<crm_config><cluster_property_set id="cib-bootstrap-options">{}</cluster_property_set></crm_config><nodes>"#, nvpairs("o", options)).unwrap();
         for (id, name) in (1..).zip(nodes) {
             write!(xml, r#"<node id="{id}" uname="{name}"/>"#).unwrap();
         }
@@ -129,8 +119,8 @@ prop_compose! {
             let targets = NODES.iter().enumerate().filter(|(bit, _)| mask >> bit & 1 == 1);
             let targets: Vec<_> = targets.map(|(_, name)| *name).collect();
             let id = format!("d{index}");
-            let parameters = pairs(&id, parameters).replace("\"@\"", &format!("\"{}\"", targets.join(" ")));
-            let role = pairs(&id, &[("target-role", if *is_stopped { "Stopped" } else { "Started" })]);
+            let parameters = nvpairs(&id, parameters).replace("\"@\"", &format!("\"{}\"", targets.join(" ")));
+            let role = nvpairs(&id, &[("target-role", if *is_stopped { "Stopped" } else { "Started" })]);
             write!(xml, r#"<primitive id="{id}" class="stonith" type="{agent}"><instance_attributes id="{id}-p">{parameters}</instance_attributes><meta_attributes id="{id}-m">{role}</meta_attributes></primitive>"#).unwrap();
         }
         xml.push_str("</resources><constraints>");

@@ -10,6 +10,7 @@ use cib_gen::{
     ClusterContext, Encryption, Error, Generated, Note, Problem, Recovered, Spec, recover,
 };
 use cib_model::SourceFile;
+use cib_tests::text::Assertions as _;
 
 use crate::bases::{ON, cib, device, generate, nodes};
 
@@ -97,7 +98,7 @@ fn own_options_get_language_or_warning() {
     assert_eq!(options(&generated), "-4");
     assert!(warns_of_language(&generated));
     let list = checklist(&login_shell, &ClusterContext::default()).unwrap();
-    assert!(list.to_string().contains("`virsh` answers in English"));
+    list.to_string().assert_has("`virsh` answers in English");
 }
 
 #[test]
@@ -111,7 +112,7 @@ fn merge_and_recovered_spec_upgrade_earlier_devices() {
         let spec = spec(uri, parameters);
         let new = fresh(&spec);
         let old = without_language(&new.document);
-        assert!(!old.contains("LC_ALL"));
+        old.assert_lacks("LC_ALL");
         for spec in [&spec, &recovered(&old).spec] {
             let merged = merge(spec, &old).unwrap();
             assert_eq!(options(&merged), options(&new));
@@ -171,12 +172,13 @@ fn recovered_spec_keeps_password_of_each_device() {
         let devices = virsh("a", (name, "hunter2")) + &virsh("b", (name, second));
         let base = cib([ON, &nodes(&["a", "b", "c"]), &devices, ""]);
         let text = recovered(&base).to_toml();
-        assert!(!text.contains("hunter"), "{text}");
+        text.assert_lacks("hunter");
         let spec = Spec::from_toml(&text, Encryption::Required).unwrap();
         assert_eq!((spec.hypervisors().len(), spec.guests().len()), (1, 2));
         let merged = merge(&spec.clone().adopting(), &base).unwrap().document;
-        assert!(merged.contains("hunter2") && merged.contains(second));
-        assert!(!merged.contains("****"), "{merged}");
+        merged.assert_has("hunter2");
+        merged.assert_has(second);
+        merged.assert_lacks("****");
 
         // A new device never gets the asterisks.
         let more = text.replace("\"b\",", "\"b\", \"c\",");

@@ -1,6 +1,7 @@
 //! Runs the examples for Python and Ansible on healthy and on broken clusters.
 
 use cib_tests::skip::{require, skip_unless_required};
+use cib_tests::text::Assertions as _;
 use cib_tests::tools::Tool;
 
 use crate::pages::read;
@@ -83,17 +84,12 @@ fn python_example_fails_for_a_broken_cluster_despite_ignored_rules() {
     shell.write("corosync.conf", &corosync_conf("two_node: 1"));
     shell.write("cib-lint.toml", "ignore = [\"fencing-disabled\"]\n");
     let output = shell.run("python3 docs/examples/findings.py cib.crm corosync.conf; echo $?");
-    assert!(
-        output.ends_with("passed, but these checks have not passed: fencing\n1\n"),
-        "{output}"
-    );
+    output.assert_ends("passed, but these checks have not passed: fencing\n1\n");
 
     shell.write("cib-lint.toml", "select = [\"area:location\"]\n");
     let output = shell.run("python3 docs/examples/findings.py cib.crm corosync.conf; echo $?");
-    assert!(
-        output.contains("have not passed: fencing") && output.ends_with("\n1\n"),
-        "{output}"
-    );
+    output.assert_has("have not passed: fencing");
+    output.assert_ends("\n1\n");
 }
 
 /// Runs the playbook on the file `cib.xml`, and returns its output.

@@ -4,6 +4,7 @@
 //! of a page share a folder. `<!-- file: NAME -->` before a code block saves that block in the folder.
 
 use cib_tests::skip::{require, skip_unless_required};
+use cib_tests::text::Assertions as _;
 use cib_tests::tools::Tool;
 
 use crate::pages::{assert_up_to_date, read, written_pages};
@@ -77,7 +78,7 @@ fn readme_generator_example_ends_in_passed() {
     let (_, section) = readme.split_once("\n## Generate fencing\n").unwrap();
     let (sample, _) = section.split_once("\n```\n").unwrap();
     let last_line = sample.lines().last().unwrap();
-    assert!(last_line.starts_with("Passed"), "{last_line}");
+    last_line.assert_starts("Passed");
 }
 
 #[test]
@@ -97,7 +98,7 @@ fn tour_loads_fencing_into_a_copy() {
         let output = shell.run(command);
         assert_eq!(shell.run("echo $?"), "0\n", "{command}: {output}");
     }
-    assert!(shell.run("cat copy.xml").contains("fence-node2-ban"));
+    shell.run("cat copy.xml").assert_has("fence-node2-ban");
 }
 
 #[test]
@@ -127,7 +128,7 @@ fn tutorial_fencing_tests_come_from_checklist() {
     let commands: Vec<_> = commands.map(|(command, _)| command.trim()).collect();
     assert!(!commands.is_empty());
     for command in commands {
-        assert!(checklist.contains(command), "{command}");
+        checklist.assert_has(command);
     }
 }
 

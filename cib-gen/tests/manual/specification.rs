@@ -1,6 +1,7 @@
 //! Checks the example specifications and the keys in the manual.
 
 use cib_gen::{DELAY, Encryption, Monitor, Spec};
+use cib_tests::text::Assertions as _;
 
 const SPECIFICATION: &str = include_str!("../../../docs/cib-gen/specification.md");
 const LEVELS: &str = include_str!("../../../docs/cib-gen/levels.md");
@@ -26,14 +27,14 @@ fn the_example_of_a_specification_has_all_basic_keys() {
         "monitor-timeout",
     ] {
         assert!(SPECIFICATION.contains(&format!("| `{key}` |")), "{key}");
-        assert!(example.contains(key), "{key}");
+        example.assert_has(key);
     }
     let defaults = Monitor::default();
-    assert!(example.contains(&format!("Default: {DELAY}.")));
-    assert!(example.contains(&format!(
+    example.assert_has(&format!("Default: {DELAY}."));
+    example.assert_has(&format!(
         "Default: {} and {}.",
         defaults.interval, defaults.timeout
-    )));
+    ));
 }
 
 #[test]

@@ -8,6 +8,7 @@
 use cib_gen::{Agent, ClusterContext, Encryption, Note, Spec};
 use cib_model::SourceFile;
 use cib_tests::skip::require;
+use cib_tests::text::Assertions as _;
 use cib_tests::tools::{self, Tool};
 
 use crate::bases::{ON, cib, findings, generate};
@@ -32,11 +33,7 @@ fn documented_examples_match_generated_devices() {
         let generated = generate(&spec, &ClusterContext::default()).unwrap();
         let notes = generated.plan.notes.iter().filter(|note| note.is_warning());
         assert_eq!(notes.count(), 0, "{text}");
-        assert!(
-            generated.document.contains(device),
-            "{}",
-            generated.document
-        );
+        generated.document.assert_has(device);
     }
 }
 
@@ -88,7 +85,7 @@ fn rejects_managed_parameters_with_span() {
             &format!("parameters = {{ {name} = \"x\" }}"),
         ));
         assert_eq!(message, format!("parameter `{name}` is set by cib-gen"));
-        assert!(help.contains(helps), "{help}");
+        help.assert_has(helps);
         assert_eq!(place, name);
     }
     for name in ["action", "stonith-timeout"] {
@@ -101,7 +98,7 @@ fn rejects_managed_parameters_with_span() {
             message,
             format!("parameter `{name}` does not reach the agent")
         );
-        assert!(help.contains("pcmk_"), "{help}");
+        help.assert_has("pcmk_");
         assert_eq!(place, name);
     }
 }
@@ -119,10 +116,7 @@ fn rejects_misspelt_and_notes_unknown_parameters() {
             SSH,
             &format!("parameters = {{ {wrong} = \"60s\" }}"),
         ));
-        assert!(
-            message.contains("is unknown to the agent and to Pacemaker"),
-            "{message}"
-        );
+        message.assert_has("is unknown to the agent and to Pacemaker");
         assert_eq!(help, format!("did you mean `{right}`?"));
         assert_eq!(place, wrong);
     }
@@ -132,17 +126,14 @@ fn rejects_misspelt_and_notes_unknown_parameters() {
             SSH,
             &format!("parameters = {{ {wrong} = \"x\" }}"),
         ));
-        assert!(
-            message.contains("is not a fence device parameter"),
-            "{message}"
-        );
+        message.assert_has("is not a fence device parameter");
     }
     let said = notes(&spec(
         "fence_virsh",
         SSH,
         "parameters = { frobnicate = \"x\" }",
     ));
-    assert!(said[0].starts_with("`frobnicate` is not a known `fence_virsh` parameter"));
+    said[0].assert_starts("`frobnicate` is not a known `fence_virsh` parameter");
 }
 
 #[test]
@@ -158,7 +149,7 @@ fn rejects_invalid_parameter_values() {
     let (message, _, place) = value(r#""/etc/a\nplug=b""#);
     assert_eq!(message, "parameter `key_file` contains a control character");
     assert_eq!(place, r#""/etc/a\nplug=b""#);
-    assert!(value("\"****\"").0.contains("asterisks"));
+    value("\"****\"").0.assert_has("asterisks");
     let (message, _, place) = value("7");
     assert!(
         message.contains("expected a string, found a number") && place == "7",
@@ -182,7 +173,7 @@ fn accepts_secret_with_redacted_warning() {
     );
     let wrong = text.replace("hunter2", "hunter2\\u0007");
     let error = Spec::from_toml(&wrong, Encryption::Required).unwrap_err();
-    assert!(!format!("{error:?}").contains("hunter2"));
+    format!("{error:?}").assert_lacks("hunter2");
 }
 
 #[test]
@@ -193,7 +184,7 @@ fn fence_virsh_requires_credentials() {
         message,
         "`fence_virsh` cannot log in to `h1`: neither a key nor a password is set"
     );
-    assert!(help.starts_with("add `?keyfile="), "{help}");
+    help.assert_starts("add `?keyfile=");
     assert_eq!(place, format!("\"{uri}\""));
     for way in ["identity_file", "password_script"] {
         assert_eq!(
@@ -210,19 +201,16 @@ fn fence_virsh_requires_credentials() {
         SSH,
         "parameters = { identity_file = \"/x\" }",
     ));
-    assert!(
-        message.contains("conflicts with the `keyfile`"),
-        "{message}"
-    );
+    message.assert_has("conflicts with the `keyfile`");
 }
 
 #[test]
 fn fence_virsh_rejects_unusable_uri_parts() {
     let uri = |uri: &str| refused(&spec("fence_virsh", uri, "")).0;
-    assert!(uri("qemu+tls://h1/system").contains("does not use ssh"));
-    assert!(uri("lxc+ssh://h1/?keyfile=/a%20b").contains("cannot be used on a command line"));
-    assert!(uri("lxc+ssh://a%20b@h1/?keyfile=/a").contains("cannot be used on a command line"));
-    assert!(uri("lxc+ssh://h1/?keyfile=/a&keyfile=/b").contains("more than one"));
+    uri("qemu+tls://h1/system").assert_has("does not use ssh");
+    uri("lxc+ssh://h1/?keyfile=/a%20b").assert_has("cannot be used on a command line");
+    uri("lxc+ssh://a%20b@h1/?keyfile=/a").assert_has("cannot be used on a command line");
+    uri("lxc+ssh://h1/?keyfile=/a&keyfile=/b").assert_has("more than one");
     let said = notes(&spec(
         "fence_virsh",
         "lxc+ssh://h1/?keyfile=/k&no_tty=1&known_hosts=/x",
@@ -239,10 +227,7 @@ fn ssh_options_require_expected_prompt() {
         message,
         "parameter `ssh_options` lacks the prompt that the agent waits for"
     );
-    assert!(
-        help.contains(r#"`-x -t '/bin/bash -c "LIBVIRT_DEFAULT_URI=lxc:/// LC_ALL=C PS1="#),
-        "{help}"
-    );
+    help.assert_has(r#"`-x -t '/bin/bash -c "LIBVIRT_DEFAULT_URI=lxc:/// LC_ALL=C PS1="#);
     let whole = help
         .trim_start_matches("change it to `")
         .trim_end_matches('`');
@@ -295,7 +280,7 @@ fn fence_virt_agents_ignore_uri_transport() {
         }
     }
     let (message, ..) = refused(&spec("external/libvirt", "lxc+tcp://h1/", ""));
-    assert!(message.contains("not encrypted"));
+    message.assert_has("not encrypted");
 }
 
 #[test]
@@ -313,7 +298,8 @@ fn rejects_indistinguishable_daemons() {
         message,
         "`fence_xvm` sends the same request to `h1` and `h2`: the first to answer may not know the guest"
     );
-    assert!(help.contains("`key_file`") && help.contains("`cpg`"));
+    help.assert_has("`key_file`");
+    help.assert_has("`cpg`");
     assert_eq!(place, "\"lxc+ssh://h2/\"");
     let key = "key_file = \"/etc/cluster/h2.key\"";
     for apart in [
@@ -371,10 +357,7 @@ fn fence_virt_requires_ip_address() {
             uri,
             &format!("parameters = {{ {name} = \"{wrong}\" }}"),
         ));
-        assert!(
-            message.starts_with(&format!("parameter `{name}` is not ")),
-            "{message}"
-        );
+        message.assert_starts(&format!("parameter `{name}` is not "));
         let right = help.rsplit('`').nth(1).unwrap();
         let mended = format!("parameters = {{ {name} = \"{right}\" }}");
         assert_eq!(notes(&spec(agent, uri, &mended)), [""; 0]);
@@ -396,7 +379,7 @@ fn merge_replaces_host_name_with_address() {
     let base = SourceFile::new("base", old);
     let merged = generate(&spec, &ClusterContext::of(&base)).unwrap();
     assert_eq!(merged.document.matches("192.0.2.1").count(), 1);
-    assert!(!merged.document.contains("value=\"h1\""));
+    merged.document.assert_lacks("value=\"h1\"");
 }
 
 #[test]
@@ -447,8 +430,8 @@ fn shared_layout_rejects_duplicates_and_guest_monitors() {
     };
     for key in ["monitor-interval", "monitor-timeout"] {
         let (message, help, place) = refused(&own(key));
-        assert!(message.starts_with(&format!("`{key}` would have no effect for `a`")));
-        assert!(help.contains("on the hypervisor"));
+        message.assert_starts(&format!("`{key}` would have no effect for `a`"));
+        help.assert_has("on the hypervisor");
         assert_eq!(place, "\"90s\"");
         assert!(Spec::from_toml(&own(key).replace(shared, ""), Encryption::Required).is_ok());
     }

@@ -15,6 +15,7 @@ use cib_lint::{Config, Linter, Severity};
 use cib_model::SourceFile;
 use cib_tests::run::Invocation;
 use cib_tests::skip::{require, skip_unless_required};
+use cib_tests::text::Assertions as _;
 use cib_tests::tools::{self, Tool};
 
 use crate::bases::generate;
@@ -148,10 +149,7 @@ fn checklist_names_survivor_and_bans() {
     let shared =
         spec("uri = \"lxc+ssh://host1/\"\nlayout = \"hypervisor\"\nguests = [\"web1\", \"web10\"]");
     let list = checklist_text(&shared, &ClusterContext::default());
-    assert!(
-        list.contains("Expected: no output; `web1` survives every time"),
-        "{list}"
-    );
+    list.assert_has("Expected: no output; `web1` survives every time");
     let two = "uri = \"qemu+ssh://host1/system\"\nguests = [\"a\", \"b\"]\n\
                second-level = { agent = \"fence_ipmilan\", parameters = { ip = \"192.0.2.9\", username = \"fence\" } }\n\
                [[hypervisor]]\nuri = \"qemu+ssh://host2/system\"\nguests = [\"c\", \"d\"]\nlayout = \"hypervisor\"";
@@ -161,15 +159,9 @@ fn checklist_names_survivor_and_bans() {
         1,
         "{list}"
     );
-    assert!(
-        list.contains("Expected: `fence-a`, `fence-host-host1`, possibly among others"),
-        "{list}"
-    );
-    assert!(
-        list.contains("(not on their own targets: `fence-a`, `fence-b`, `fence-host-host1`)"),
-        "{list}"
-    );
-    assert!(list.contains("have no quorum and cannot fence"), "{list}");
+    list.assert_has("Expected: `fence-a`, `fence-host-host1`, possibly among others");
+    list.assert_has("(not on their own targets: `fence-a`, `fence-b`, `fence-host-host1`)");
+    list.assert_has("have no quorum and cannot fence");
 }
 
 #[test]
@@ -177,8 +169,8 @@ fn checklist_uses_configured_certificates_and_logins() {
     let tls =
         spec("uri = \"qemu+tls://host1/system?pkipath=/etc/cluster/pki\"\nguests = [\"a\", \"b\"]");
     let list = checklist_text(&tls, &ClusterContext::default());
-    assert!(list.contains("`/etc/cluster/pki/clientkey.pem`"), "{list}");
-    assert!(!list.contains("/etc/pki/libvirt/clientcert.pem"), "{list}");
+    list.assert_has("`/etc/cluster/pki/clientkey.pem`");
+    list.assert_lacks("/etc/pki/libvirt/clientcert.pem");
     let password = spec(
         "uri = \"qemu+ssh://host1/system\"\nagent = \"fence_virsh\"\nguests = [\"a\"]\nparameters = { password_script = \"/p\" }",
     );
@@ -187,16 +179,11 @@ fn checklist_uses_configured_certificates_and_logins() {
         "uri = \"qemu+ssh://ops@host1/system\"\nagent = \"fence_virsh\"\nguests = [\"a\"]\nparameters = { identity_file = \"/k\", use_sudo = \"1\" }",
     );
     let by_sudo = checklist_text(&sudo, &ClusterContext::default());
-    assert!(
-        by_sudo.contains("ops ALL=(root) NOPASSWD: /usr/bin/virsh"),
-        "{by_sudo}"
-    );
-    assert!(by_sudo.contains("sudo keeps `LC_ALL`"), "{by_sudo}");
-    assert!(!by_sudo.contains("in the group `libvirt`"), "{by_sudo}");
-    assert!(
-        !list.contains("BatchMode") && !list.contains("with a key"),
-        "{list}"
-    );
+    by_sudo.assert_has("ops ALL=(root) NOPASSWD: /usr/bin/virsh");
+    by_sudo.assert_has("sudo keeps `LC_ALL`");
+    by_sudo.assert_lacks("in the group `libvirt`");
+    list.assert_lacks("BatchMode");
+    list.assert_lacks("with a key");
 }
 
 #[test]
@@ -268,7 +255,7 @@ fn fill_addresses(conf: &str) -> String {
             &format!("127.0.0.{}\n", at + 1),
         );
     }
-    assert!(!conf.contains("ADDRESS_OF_"), "{conf}");
+    conf.assert_lacks("ADDRESS_OF_");
     conf
 }
 
@@ -331,7 +318,7 @@ fn checklist_uses_existing_names_ids_and_addresses() {
         "Every node: Web1, web2, web3",
         "ADDRESS_OF_web3",
     ] {
-        assert!(list.contains(part), "{part}: {list}");
+        list.assert_has(part);
     }
     let conf = corosync_conf(["web1", "web2"])
         .replace("ADDRESS_OF_web1", "192.0.2.11")
@@ -342,12 +329,9 @@ fn checklist_uses_existing_names_ids_and_addresses() {
         ..ClusterContext::default()
     };
     let list = checklist_text(&guests, &context);
-    assert!(!list.contains("totem {"), "{list}");
-    assert!(
-        list.contains(
-            "ip saddr { 192.0.2.11 } tcp dport 22 accept\n      ip6 saddr { fd00::12 } tcp"
-        ),
-        "{list}"
+    list.assert_lacks("totem {");
+    list.assert_has(
+        "ip saddr { 192.0.2.11 } tcp dport 22 accept\n      ip6 saddr { fd00::12 } tcp",
     );
 }
 

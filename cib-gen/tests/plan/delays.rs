@@ -2,6 +2,7 @@
 
 use cib_gen::{ClusterContext, Encryption, Note, Problem, Spec};
 use cib_model::{Cluster, SourceFile, parse};
+use cib_tests::text::Assertions as _;
 
 use crate::bases::{
     MONITOR, ON, URI, ban, cib, device, edits, generate, merge_into, merged, nodes, pairs,
@@ -110,7 +111,7 @@ fn delay_moves_only_to_guest_that_states_it() {
         let parsed = parse(&source).unwrap();
         let cluster = Cluster::new(&parsed, None);
         let delay = |device: &cib_model::cluster::FenceDevice<'_>| {
-            let delay = cluster.device_parameter(device, "pcmk_delay_base");
+            let delay = device.parameter("pcmk_delay_base");
             (
                 device.id().to_owned(),
                 delay.map(|delay| delay.value.as_str().to_owned()),
@@ -338,5 +339,5 @@ fn notes_release_without_delay_support() {
     assert!(has_note("1.1.17"));
     assert!(!has_note("1.1.18"));
     let old = for_release(BOTH, "1.1.17").unwrap();
-    assert!(!old.document.contains("pcmk_delay_base"));
+    old.document.assert_lacks("pcmk_delay_base");
 }

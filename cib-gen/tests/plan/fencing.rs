@@ -7,6 +7,7 @@
 
 use cib_gen::{ClusterContext, Generated, Note, Problem};
 use cib_model::{Cluster, SourceFile, parse};
+use cib_tests::text::Assertions as _;
 
 use crate::bases::{
     ON, cib, edits, generate, merged, nodes, only_node, option, refused, spec, with_status,
@@ -53,7 +54,7 @@ fn enables_fencing_with_highest_precedence() {
             .document
             .contains(&option("x", "stonith-enabled", "true"))
     );
-    assert!(!generated.document.contains("cib-bootstrap-options"));
+    generated.document.assert_lacks("cib-bootstrap-options");
     let beside = format!(
         "{}{}",
         off("x"),
@@ -68,7 +69,8 @@ fn enables_fencing_with_highest_precedence() {
 
     let enabled = option("x", "stonith-enabled", "Yes");
     let generated = merge_enabling_fencing(&cib([&enabled, "", "", ""]));
-    assert!(generated.document.contains(&enabled) && !generated.document.contains("cib-bootstrap"));
+    generated.document.assert_has(&enabled);
+    generated.document.assert_lacks("cib-bootstrap");
     assert_eq!(generated.plan.notes, [only_node()]);
 }
 
@@ -139,7 +141,7 @@ fn unknown_release_enables_both_option_names() {
         document
     };
     let [old, new] = ["stonith-enabled", "fencing-enabled"];
-    assert!(!unknown("").contains(new));
+    unknown("").assert_lacks(new);
     for (first, second) in [("true", "false"), ("false", "true"), ("false", "false")] {
         for sets in [["x", "y"], ["cib-bootstrap-options", "y"]] {
             unknown(&(option(sets[0], old, first) + &option(sets[1], new, second)));

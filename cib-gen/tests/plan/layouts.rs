@@ -7,6 +7,7 @@
 
 use cib_gen::{ClusterContext, Device, Encryption, Generated, Note, Spec};
 use cib_model::SourceFile;
+use cib_tests::text::Assertions as _;
 
 use crate::bases::{ON, cib, generate};
 
@@ -55,7 +56,7 @@ guests = ["a", "B:vm-b"]
     assert_eq!(generated(spec, Some(&fresh.document)).edits, []);
     let third = spec.replace("\"a\"", "\"a\", \"c\"");
     let third = generated(&third, Some(&fresh.document));
-    assert!(!third.document.contains("pcmk_delay_base"));
+    third.document.assert_lacks("pcmk_delay_base");
 }
 
 #[test]
@@ -71,18 +72,18 @@ fn shared_device_keeps_existing_targets_in_order() {
             )
         };
         let fresh = generated(&spec("\"b\", \"a:vm-a\""), None).document;
-        assert!(fresh.contains(&format!("value=\"{two}\"")), "{fresh}");
+        fresh.assert_has(&format!("value=\"{two}\""));
         let other_order = generated(&spec("\"a:vm-a\", \"b\""), Some(&fresh));
-        assert!(other_order.document.contains(&format!("\"{two}\"")));
+        other_order.document.assert_has(&format!("\"{two}\""));
         let more = generated(&spec("\"c\", \"a:vm-a\", \"b\""), Some(&fresh)).document;
-        assert!(more.contains(&format!("value=\"{three}\"")), "{more}");
+        more.assert_has(&format!("value=\"{three}\""));
 
         let less = generated(&spec("\"a:vm-a\""), Some(&more));
-        assert!(less.document.contains(&format!("value=\"{three}\"")));
+        less.document.assert_has(&format!("value=\"{three}\""));
         let only = Spec::from_toml(&spec("\"a:vm-a\""), Encryption::Required).unwrap();
         let base = SourceFile::new("base", more.as_str());
         let pruned = generate(&only.pruning(), &ClusterContext::of(&base)).unwrap();
-        assert!(pruned.document.contains("value=\"a:vm-a\""));
+        pruned.document.assert_has("value=\"a:vm-a\"");
         let stays = |node: &str| Note::TargetStays {
             node: node.to_owned(),
             device: "fence-h1".to_owned(),
@@ -119,7 +120,7 @@ fn numbered_guest_device_is_not_host_device() {
         )
     };
     let before = generated(&spec("guest"), None).document;
-    assert!(before.contains("id=\"fence-web-1\""));
+    before.assert_has("id=\"fence-web-1\"");
     let after = generated(&spec("hypervisor"), Some(&before));
     assert_eq!(after.plan.devices[0].id, "fence-web");
     assert!(!after.plan.devices[0].exists);
@@ -145,7 +146,7 @@ guests = ["ct", "Ct-2"]
     assert_eq!(generated(spec, Some(&merged.document)).edits, []);
     let other = spec.replace("\"Ct-2\"", "{ node = 'Ct-2', delay = '10s' }");
     let changed = generated(&other, Some(&merged.document));
-    assert!(changed.document.contains("\"Ct-2:10s\""));
+    changed.document.assert_has("\"Ct-2:10s\"");
 }
 
 #[test]
@@ -174,11 +175,13 @@ parameters = { login_timeout = "15" }
 
     let plain = spec.replace(":2222", "");
     let plain = generated(&plain, Some(&fresh.document)).document;
-    assert!(!plain.contains("ipport") && plain.contains("identity_file"));
+    plain.assert_lacks("ipport");
+    plain.assert_has("identity_file");
     let by_password = spec.replace("?keyfile=/root/.ssh/fence", "");
     let by_password = by_password.replace("login_timeout = ", "password_script = ");
     let by_password = generated(&by_password, Some(&fresh.document)).document;
-    assert!(by_password.contains("password_script") && !by_password.contains("identity_file"));
+    by_password.assert_has("password_script");
+    by_password.assert_lacks("identity_file");
 }
 
 #[test]
@@ -202,7 +205,7 @@ guests = ["a", "b", "c"]
     );
     let expected = ["fence-192.0.2.1", "pcmk_host_map=a:a;b:b;c:c", "vsock=2"];
     assert_eq!(describe_device(&socket.plan.devices[0]), expected);
-    assert!(!socket.document.contains("ipaddr"));
+    socket.document.assert_lacks("ipaddr");
 }
 
 #[test]
@@ -221,5 +224,5 @@ parameters = { key_file = "/etc/cluster/h1.key" }
         "key_file=/etc/cluster/h1.key",
     ];
     assert_eq!(describe_device(&fresh.plan.devices[0]), expected);
-    assert!(fresh.document.contains(r#"type="fence_xvm""#));
+    fresh.document.assert_has(r#"type="fence_xvm""#);
 }

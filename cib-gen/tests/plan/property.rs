@@ -243,10 +243,10 @@ proptest! {
             let device = devices.iter().find(|device| device.id() == planned.id).unwrap();
             let target = device.only_target().unwrap();
             prop_assert!(target.is(&guest.node));
-            let uri = cluster.device_parameter(device, "hypervisor_uri").unwrap();
+            let uri = device.parameter("hypervisor_uri").unwrap();
             prop_assert_eq!(uri.value.as_str(), &spec.hypervisors()[guest.hypervisor].uri);
             prop_assert!(cluster.recurring_monitor(&device.resource).is_some());
-            delays += usize::from(cluster.device_parameter(device, "pcmk_delay_base").is_some());
+            delays += usize::from(device.parameter("pcmk_delay_base").is_some());
         }
         prop_assert!(delays <= 1);
         // The base lists no nodes, so the targets of all devices count as members.

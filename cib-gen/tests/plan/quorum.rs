@@ -9,6 +9,7 @@ use cib_gen::{ClusterContext, Encryption, Error, Generated, Input, Note, Problem
 use cib_model::{SourceFile, Version};
 use cib_tests::run::Invocation;
 use cib_tests::skip::require;
+use cib_tests::text::Assertions as _;
 use cib_tests::tools::Tool;
 
 use crate::bases::{self, ON, cib, edits, generate, nodes, option, pairs, spec};
@@ -173,7 +174,7 @@ fn two_nodes_get_no_policy() {
         let generated =
             generate_with_corosync(&spec(&["a", "b"]), None, &conf(&["a", "b"], quorum)).unwrap();
         assert_eq!(planned_policy(&generated), None);
-        assert!(!generated.document.contains("no-quorum-policy"));
+        generated.document.assert_lacks("no-quorum-policy");
     }
     let ignored = option("cib-bootstrap-options", "no-quorum-policy", "ignore");
     let base = cib([&ignored, "", "", ""]);
@@ -183,7 +184,7 @@ fn two_nodes_get_no_policy() {
         &conf(&["a", "b"], TWO_NODE),
     )
     .unwrap();
-    assert!(generated.document.contains("value=\"ignore\""));
+    generated.document.assert_has("value=\"ignore\"");
 }
 
 #[test]
@@ -257,13 +258,13 @@ fn quorum_policy_name_follows_release() {
         "Pacemaker 2.0.4 does not support `demote` for `no-quorum-policy`"
     );
     let known = "`stop`, `freeze`, `ignore`, `suicide`";
-    assert!(error.problem.help().unwrap().contains(known));
+    error.problem.help().unwrap().assert_has(known);
     assert!(error.place.is_some());
 
     let line = "no-quorum-policy = \"frezee\"";
     let error = policy(line).unwrap_err();
     assert_eq!(&line[error.place.unwrap().span.range()], "\"frezee\"");
-    assert!(error.problem.help().unwrap().contains("`freeze`"));
+    error.problem.help().unwrap().assert_has("`freeze`");
 }
 
 #[test]

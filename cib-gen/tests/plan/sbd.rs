@@ -7,6 +7,7 @@
 
 use cib_gen::{ClusterContext, Encryption, Error, Generated, Note, Problem, Spec};
 use cib_model::{SourceFile, Version};
+use cib_tests::text::Assertions as _;
 
 use crate::bases::{ON, cib, findings, generate, nodes, option};
 
@@ -173,11 +174,13 @@ fn rejects_invalid_sbd_settings_with_span() {
         );
     }
     let containers = GUESTS.replace("qemu+ssh://root@h2/system", "lxc+ssh://root@h2/");
-    assert!(refused(DISKS, &containers).0.contains("`b` is a container"));
+    refused(DISKS, &containers)
+        .0
+        .assert_has("`b` is a container");
     let second = format!(
         "{GUESTS}second-level = {{ agent = \"fence_ipmilan\", parameters = {{ ip = \"bmc\" }} }}\n"
     );
-    assert!(refused(DISKS, &second).0.contains("`b` cannot use both"));
+    refused(DISKS, &second).0.assert_has("`b` cannot use both");
 }
 
 #[test]

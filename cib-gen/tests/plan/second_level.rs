@@ -14,6 +14,7 @@ use cib_tests::cib_file::CibFile;
 use cib_tests::cluster::OneNodeCluster;
 use cib_tests::run::RunOutput;
 use cib_tests::skip::require;
+use cib_tests::text::Assertions as _;
 use cib_tests::tools::{self, Tool};
 
 use crate::bases::{TWO_HOSTS, generate};
@@ -164,10 +165,7 @@ const FAKE_SBD: &str = "mkdir /run/sbd && cp /bin/sleep /run/sbd/sbd \
 #[ignore = "live: needs a cluster"]
 fn guest_counts_as_fenced_after_watchdog_timeout() {
     let whole = document(WATCHDOG);
-    assert!(
-        whole.contains(r#"target="a" index="2" devices="watchdog""#),
-        "{whole}"
-    );
+    whole.assert_has(r#"target="a" index="2" devices="watchdog""#);
     let option = whole
         .lines()
         .find(|line| line.contains("stonith-watchdog-timeout"))
@@ -205,5 +203,5 @@ fn guest_counts_as_fenced_after_watchdog_timeout() {
     let logs = cluster.logs().unwrap();
     assert_eq!(ran.code, 0, "{ran:?}\n{logs}");
     assert_eq!(requested_devices(&logs, "a"), ["fence-a"]);
-    assert!(logs.contains("Waiting 5s for a to self-fence"), "{logs}");
+    logs.assert_has("Waiting 5s for a to self-fence");
 }

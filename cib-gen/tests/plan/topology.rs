@@ -8,6 +8,8 @@
 use cib_gen::{ClusterContext, Encryption, Error, Generated, Level, Note, Problem, Spec};
 use cib_model::cluster::SplitOutcome;
 use cib_model::{Cluster, SourceFile, parse};
+use cib_tests::text::Assertions as _;
+use cib_tests::xml::level;
 
 use crate::bases::{MONITOR, ON, TWO_HOSTS, cib, device, findings, generate, nodes, pairs};
 
@@ -71,10 +73,6 @@ fn with_levels(names: &[&str], resources: &str, levels: &str) -> String {
     base.replace("</configuration>", &topology)
 }
 
-fn level(id: &str, target: &str, index: u8, devices: &str) -> String {
-    format!(r#"<fencing-level id="{id}" {target} index="{index}" devices="{devices}"/>"#)
-}
-
 #[test]
 fn plans_guest_level_before_host_level() {
     let fresh = generated(TWO_HOSTS, None);
@@ -116,7 +114,7 @@ fn rejects_second_level_without_outside_node() {
     };
     let (problem, place) = refused(&one, None);
     assert_eq!(problem, alone);
-    assert!(place.contains("fence_ipmilan"), "{place}");
+    place.assert_has("fence_ipmilan");
     let base = cib([ON, &nodes(&["a", "b"]), "", ""]);
     assert_eq!(refused(&one, Some(&base)).0, alone);
     // A bare-metal node outside the host can fence it.
@@ -170,7 +168,7 @@ fn new_levels_follow_foreign_levels() {
         "b 2 fence-host-h2",
     ];
     assert_eq!(levels(&merged.plan.levels), expected);
-    assert!(merged.document.contains(&theirs));
+    merged.document.assert_has(&theirs);
     let note = Note::LevelOfOthers {
         node: "a".to_owned(),
         level: "theirs".to_owned(),
@@ -221,7 +219,7 @@ fn new_levels_follow_copies_of_pattern_levels() {
     let base = with_levels(&["a", "b"], SBD, &pattern);
     let merged = generated(ONLY_A, Some(&base));
     assert_eq!(levels(&merged.plan.levels), ["a 1 x", "a 2 fence-a"]);
-    assert!(merged.document.contains(&pattern));
+    merged.document.assert_has(&pattern);
     let is_copied =
         |note: &Note| matches!(note, Note::LevelCopied { level, .. } if level == "many");
     assert!(merged.plan.notes.iter().any(is_copied));
@@ -324,10 +322,8 @@ fn spec_changes_update_values_in_place() {
         .replace(" plug = \"7\",", "")
         .replace("fence_apc", "fence_ipmilan");
     let after = generated(&plain, Some(&first)).document;
-    assert!(
-        !after.contains("pcmk_host_map") && after.contains("value=\"c d\""),
-        "{after}"
-    );
+    after.assert_lacks("pcmk_host_map");
+    after.assert_has("value=\"c d\"");
     assert_eq!(generated(&plain, Some(&after)).edits, []);
 }
 
@@ -398,9 +394,9 @@ fn rejects_invalid_second_level_with_span() {
         assert!(!message.contains('\u{7}'), "{message:?}");
     }
     let (message, _) = replaced("bmc1", "bmc2");
-    assert!(message.contains("`h1` and `h2` have the same"), "{message}");
+    message.assert_has("`h1` and `h2` have the same");
     let (message, _) = replaced("@h2", "@H1");
-    assert!(message.contains("are the same machine"), "{message}");
+    message.assert_has("are the same machine");
 }
 
 #[test]
@@ -462,11 +458,8 @@ fn warns_about_secret_without_showing_it() {
         .iter()
         .find(|note| matches!(note, Note::Secret { .. }));
     let words = note.unwrap().to_string();
-    assert!(
-        words.contains("`fence_ipmilan` device for `h1` stores `password`")
-            && !words.contains("hunter2"),
-        "{words}"
-    );
+    words.assert_has("`fence_ipmilan` device for `h1` stores `password`");
+    words.assert_lacks("hunter2");
 }
 
 #[test]
@@ -478,7 +471,7 @@ fn prune_removes_stale_devices_with_their_levels() {
         .flat_map(|line| [line, "\n"])
         .collect();
     let kept = generated(&plain, Some(&first));
-    assert!(!kept.document.contains("fence-host-"));
+    kept.document.assert_lacks("fence-host-");
     let removed = Note::Pruned {
         id: "fence-host-h1".to_owned(),
     };
@@ -490,10 +483,8 @@ fn prune_removes_stale_devices_with_their_levels() {
     let pruned = generate(&spec, &ClusterContext::of(&base))
         .unwrap()
         .document;
-    assert!(
-        !pruned.contains("fence-host-") && !pruned.contains("<fencing-level"),
-        "{pruned}"
-    );
+    pruned.assert_lacks("fence-host-");
+    pruned.assert_lacks("<fencing-level");
     let shared = format!("layout = \"hypervisor\"\n{TWO_HOSTS}");
     let spec = Spec::from_toml(&shared, Encryption::Required)
         .unwrap()
@@ -501,11 +492,7 @@ fn prune_removes_stale_devices_with_their_levels() {
     let pruned = generate(&spec, &ClusterContext::of(&base)).unwrap();
     let ours = levels(&pruned.plan.levels);
     assert_eq!(ours[..2], ["a 1 fence-h1", "a 2 fence-host-h1"]);
-    assert!(
-        !pruned.document.contains("\"fence-a\""),
-        "{}",
-        pruned.document
-    );
+    pruned.document.assert_lacks("\"fence-a\"");
 }
 
 #[test]
@@ -556,8 +543,8 @@ guests = [{second}]
         .pruning();
     let base = SourceFile::new("base", before.as_str());
     let pruned = generate(&pruning, &ClusterContext::of(&base)).unwrap();
-    assert!(!pruned.document.contains("fence-a-level-2"));
-    assert!(pruned.document.contains("fence-b-level-2"));
+    pruned.document.assert_lacks("fence-a-level-2");
+    pruned.document.assert_has("fence-b-level-2");
     let gone = Note::Pruned {
         id: "fence-a-level-2".to_owned(),
     };
@@ -568,5 +555,5 @@ guests = [{second}]
         .unwrap()
         .pruning();
     let pruned = generate(&pruning, &ClusterContext::of(&base)).unwrap();
-    assert!(!pruned.document.contains("fence-a-"), "{}", pruned.document);
+    pruned.document.assert_lacks("fence-a-");
 }

@@ -12,6 +12,7 @@ use std::time::Duration;
 use cib_tests::cluster::{NODE, OneNodeCluster};
 use cib_tests::run::{Invocation, RunOutput};
 use cib_tests::skip::require;
+use cib_tests::text::Assertions as _;
 use cib_tests::tools::Tool;
 
 use crate::common::{CIB_GEN, URI, configuration, generated, version_numbers};
@@ -99,12 +100,12 @@ fn live_cluster_accepts_merge_without_concurrent_change() {
     assert_eq!(replace(&cluster, &gen_live(&cluster).stdout), 0);
     wait_until_idle(&cluster);
     let first = cluster.cib().unwrap();
-    assert!(first.contains(&format!("fence-{NODE}")), "{first}");
+    first.assert_has(&format!("fence-{NODE}"));
 
     // A status update makes the cluster reject the result.
     update_status(&cluster, "first");
     let again = gen_live(&cluster);
-    assert!(again.stderr.contains("nothing to change"), "{again:?}");
+    again.assert_stderr_has("nothing to change");
     update_status(&cluster, "second");
     assert_eq!(replace(&cluster, &again.stdout), OLD);
 
@@ -112,7 +113,7 @@ fn live_cluster_accepts_merge_without_concurrent_change() {
     apply(&cluster);
     wait_until_idle(&cluster);
     let second = cluster.cib().unwrap();
-    assert!(second.contains(r#"name="second""#), "{second}");
+    second.assert_has(r#"name="second""#);
     assert_eq!(configuration(&second), configuration(&first));
     assert_eq!(version_numbers(&second)[..2], version_numbers(&first)[..2]);
 
@@ -123,11 +124,11 @@ fn live_cluster_accepts_merge_without_concurrent_change() {
         .unwrap();
     assert_eq!(changed.code, 0, "{changed:?}");
     assert_eq!(replace(&cluster, &late), OLD);
-    assert!(cluster.cib().unwrap().contains("somebody-theirs"));
+    cluster.cib().unwrap().assert_has("somebody-theirs");
 
     // A new run includes that change.
     apply(&cluster);
-    assert!(cluster.cib().unwrap().contains("somebody-theirs"));
+    cluster.cib().unwrap().assert_has("somebody-theirs");
 }
 
 #[test]
@@ -160,7 +161,7 @@ fn live_fails_without_cluster() {
         .unwrap();
     assert_eq!((ran.code, &*ran.stdout), (2, ""), "{ran:?}");
     assert!(ran.stderr.starts_with("error: "), "{ran:?}");
-    assert!(ran.stderr.contains("--base"), "{ran:?}");
+    ran.assert_stderr_has("--base");
 }
 
 /// Runs `cib-gen --live` with these options, and returns its stdout.
@@ -238,7 +239,7 @@ fn crmsh_and_pcs_change_a_live_cluster() {
         let ran = cluster.run("sh", &["-c", command], text.as_str()).unwrap();
         assert_eq!(ran.code, 0, "{text}\n{ran:?}");
         let cib = cluster.cib().unwrap();
-        assert!(cib.contains(uri), "{cib}");
+        cib.assert_has(uri);
         assert_eq!(gen_with(&cluster, &["--uri", uri, "--diff"]), "", "{cib}");
     }
 }
@@ -267,5 +268,6 @@ fn pcs_cib_push_keeps_concurrent_changes() {
     let ran = cluster.run("sh", &["-c", &recipe], "").unwrap();
     assert_eq!(ran.code, 0, "{ran:?}");
     let cib = cluster.cib().unwrap();
-    assert!(cib.contains(URI) && cib.contains("theirs"), "{cib}");
+    cib.assert_has(URI);
+    cib.assert_has("theirs");
 }

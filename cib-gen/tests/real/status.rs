@@ -11,18 +11,21 @@ use std::time::Duration;
 
 use cib_tests::cluster::{ClusterError, NODE, OneNodeCluster};
 use cib_tests::skip::require;
+use cib_tests::text::Assertions as _;
 use cib_tests::tools::{self, Tool};
+use cib_tests::xml::{CibXml, ONLINE, node_state};
 
 use crate::common::{CIB_GEN, URI, cib_gen, version_numbers};
 
 /// Builds a two-node CIB with fencing disabled, and the given `node_state` for the second node.
 fn cluster_with(state: &str) -> String {
-    format!(
-        r#"<cib validate-with="pacemaker-3.9" crm_feature_set="3.16.1" admin_epoch="0" epoch="1" num_updates="0" have-quorum="1" dc-uuid="1"><configuration>
-<crm_config><cluster_property_set id="cib-bootstrap-options"><nvpair id="off" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
-<nodes><node id="1" uname="a"/><node id="2" uname="b"/></nodes><resources/><constraints/></configuration>
-<status><node_state id="1" uname="a" in_ccm="true" crmd="online" join="member" expected="member"/>{state}</status></cib>"#
-    )
+    CibXml::with_nodes(&["a", "b"])
+        .attribute("crm_feature_set", "3.16.1")
+        .attribute("have-quorum", 1)
+        .attribute("dc-uuid", 1)
+        .without_fencing()
+        .status(node_state(1, "a", ONLINE, "") + state)
+        .to_string()
 }
 
 #[test]
@@ -122,11 +125,11 @@ fn stopped_node_is_not_fenced_after_replace() {
         .run(CIB_GEN, &["--live", "--uri", URI, NODE, "stopped"], "")
         .unwrap();
     assert_eq!(document.code, 0, "{document:?}");
-    assert!(!document.stderr.contains("is not online"), "{document:?}");
+    document.assert_stderr_lacks("is not online");
     let seen = replace_and_watch(&cluster, &document.stdout);
     assert!(offline(&cluster).unwrap(), "{seen:?}");
     assert!(!seen.concat().contains("UNCLEAN"), "{seen:?}");
-    assert!(cluster.cib().unwrap().contains("fence-stopped"));
+    cluster.cib().unwrap().assert_has("fence-stopped");
 
     // Confirm the premise: with an empty status, the node counts as lost.
     let live = cluster.cib().unwrap();

@@ -4,6 +4,7 @@
 
 use cib_tests::cib_file::CibFile;
 use cib_tests::skip::require;
+use cib_tests::text::Assertions as _;
 use cib_tests::tools::{self, Tool};
 
 use crate::common::{self, configuration, generated, version_numbers};
@@ -40,10 +41,7 @@ fn new_document_passes_crm_verify_and_schema() {
     ] {
         let args = ["--pacemaker", release, "a", "b"];
         let fresh = generated(&args, "");
-        assert!(
-            fresh.contains(&format!("validate-with=\"{schema}\"")),
-            "{fresh}"
-        );
+        fresh.assert_has(&format!("validate-with=\"{schema}\""));
         let ran = tools::relax_ng(fresh.as_str(), schema).unwrap();
         assert_eq!(ran.code, 0, "{release}: {ran:?}");
     }
@@ -88,7 +86,8 @@ fn cibadmin_rejects_merge_after_concurrent_change() {
     let document = merged(&before);
     assert_eq!(file.replace(document).unwrap().code, 0);
     let after = file.text().unwrap();
-    assert!(after.contains("somebody-theirs") && after.contains("fence-mon-conteneur"));
+    after.assert_has("somebody-theirs");
+    after.assert_has("fence-mon-conteneur");
 }
 
 #[test]
@@ -154,7 +153,7 @@ fn devices_run_on_other_node_and_fence_target() {
     }
     let failed = [&up[..], &["--node-fail", "B"]].concat();
     let ran = tools::crm_simulate(fresh.as_str(), &failed).unwrap();
-    assert!(ran.stdout.contains("Fencing B"), "{ran:?}");
+    ran.assert_stdout_has("Fencing B");
     let after = ran
         .stdout
         .rsplit("Revised Cluster Status")
@@ -176,10 +175,7 @@ fn the_agent_lists_the_guest_in_lower_case() {
         return;
     }
     let fresh = generated(&["Web1"], "");
-    assert!(
-        fresh.contains(r#"name="hostlist" value="web1:Web1""#),
-        "{fresh}"
-    );
+    fresh.assert_has(r#"name="hostlist" value="web1:Web1""#);
     let params = [("hostlist", "web1:Web1"), ("hypervisor_uri", common::URI)];
     let ran = tools::stonith("external/libvirt", &params, &["-l"]).unwrap();
     assert_eq!((ran.code, &*ran.stdout), (0, "web1\n"), "{ran:?}");

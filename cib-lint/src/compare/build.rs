@@ -26,7 +26,7 @@ use super::{
     NodeActionKind, Object, Property, Start, Trap, damage, outdated, script, unmodelled,
 };
 use crate::linter::Linter;
-use crate::linter::analysis::AnalysedFile;
+use crate::linter::analysis::LoadedFile;
 use crate::linter::project::{Loader, Project, cibs, ensure_comparable};
 use crate::linter::whole;
 
@@ -44,14 +44,14 @@ impl DiffReport {
         Self::between([&old, &new], None, NewSide::Change, linter)
     }
 
-    /// `analysed` is the old XML file, if an earlier step has read it with the same files and settings.
+    /// `loaded` is the old XML file, if an earlier step has read it with the same files and settings.
     pub(super) fn between(
         sides: [&[SourceFile]; 2],
-        analysed: Option<&AnalysedFile>,
+        loaded: Option<&LoadedFile>,
         kind: NewSide,
         linter: &Linter,
     ) -> Result<Self, CompareError> {
-        load_analysed(sides, [analysed, None], kind, linter, |old, new| {
+        load_reusing(sides, [loaded, None], kind, linter, |old, new| {
             let options = old.with_files(new, linter.config().diff_options());
             let mut diff = old.compare(new, &options)?;
             verify_causes(
@@ -199,13 +199,13 @@ pub(crate) fn load<T>(
     linter: &Linter,
     read: impl FnOnce(&Side<'_, '_>, &Side<'_, '_>) -> Result<T, CompareError>,
 ) -> Result<T, CompareError> {
-    load_analysed([old, new], [None, None], kind, linter, read)
+    load_reusing([old, new], [None, None], kind, linter, read)
 }
 
-/// Like [`load`]. `analysed` has the XML file of each side that an earlier step has read with the same files and settings.
-pub(crate) fn load_analysed<T>(
+/// Like [`load`]. `kept` has the XML file of each side that an earlier step has read with the same files and settings.
+pub(crate) fn load_reusing<T>(
     [old, new]: [&[SourceFile]; 2],
-    analysed: [Option<&AnalysedFile>; 2],
+    kept: [Option<&LoadedFile>; 2],
     kind: NewSide,
     linter: &Linter,
     read: impl FnOnce(&Side<'_, '_>, &Side<'_, '_>) -> Result<T, CompareError>,
@@ -213,9 +213,9 @@ pub(crate) fn load_analysed<T>(
     ensure_comparable(old)?;
     ensure_comparable(new)?;
 
-    let loader = |sources, others, analysed| {
+    let loader = |sources, others, file| {
         let mut loader = Loader::new(sources, linter.config());
-        (loader.others, loader.analysed) = (others, analysed);
+        (loader.others, loader.loaded) = (others, file);
         loader
     };
     // An export has the attributes of its nodes, which would seem to be missing from the nodes of `corosync.conf`.
@@ -227,7 +227,7 @@ pub(crate) fn load_analysed<T>(
         context.nodes.retain(|_| !has_export);
         translate_in_context(source, &context)
     };
-    let report = loader(old, new, analysed[0]).load(read_alone, |old_project| {
+    let report = loader(old, new, kept[0]).load(read_alone, |old_project| {
         let is_script = Cell::new(false);
         let refusal = Cell::new(None);
         let translate = |source: &SourceFile, context: &CrmContext| {
@@ -247,7 +247,7 @@ pub(crate) fn load_analysed<T>(
             );
             applied.or_else(|| read_alone(source, context))
         };
-        let report = loader(new, old, analysed[1]).load(translate, |new_project| {
+        let report = loader(new, old, kept[1]).load(translate, |new_project| {
             let old = Side::new(old_project, old, false, kind);
             read(&old, &Side::new(new_project, new, is_script.get(), kind))
         });

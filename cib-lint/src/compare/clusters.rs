@@ -12,8 +12,8 @@ use super::side::NewSide;
 #[cfg(feature = "cli")]
 use super::{Change, ChangeKind, Object, consequences::findings::describe_finding};
 use super::{CompareError, Consequence, DiffReport};
-use crate::linter::Linter;
 use crate::linter::project::{Project, cibs, ensure_comparable, invalid_yaml, unreadable_parts};
+use crate::linter::{LintOptions, Linter};
 
 const CONVERSION: &str = "it converts characters to UTF-8 that cannot be read in the baseline";
 
@@ -148,7 +148,7 @@ impl DiffReport {
     /// Describes a cluster that the change adds. Its findings are all new.
     #[cfg(feature = "cli")]
     pub(crate) fn of_added(new: &[SourceFile], linter: &Linter) -> Self {
-        let review = linter.without_previews().lint_with_verdicts(new);
+        let review = linter.lint(new, None, LintOptions::VERDICTS);
         let findings = review.report.findings().map(describe_finding);
         let mut report = Self::of_whole_cluster(main_name(new), ChangeKind::Added);
         report.consequences = findings.collect();

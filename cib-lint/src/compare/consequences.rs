@@ -2,6 +2,14 @@
 //! each entry.
 //!
 //! `kind` and `gates` define the kinds and that table. Each other part finds the consequences of one subject.
+//! A costly search runs only if the gate that asks reacts to its result. `hazards` gives the entries for `--fix` and cib-gen their
+//! public names.
+//!
+//! Like `--baseline`, the list asks the linter's `core_checks::changes` which nodes are worse, and `known` which findings are new.
+//! Each setting in `cib-model/facts/` says in `read_by` which event reads it. Single failures are simulated for the resources whose
+//! recovery settings change, and a changed setting that nothing reads is listed as not checked.
+//!
+//! The cautions of a review are worded in `concerns`, and its gaps in `notes`; its headline, body and JSON all read these.
 
 mod corosync;
 mod dependencies;

@@ -8,7 +8,7 @@ use super::consequences::findings::remove_accepted;
 use super::files::changed_files;
 use super::side::NewSide;
 use super::{CompareError, DiffReport, build, damage, outdated, rows, script};
-use crate::linter::{Linter, whole};
+use crate::linter::{LintOptions, Linter, whole};
 use crate::report::identity::Identity;
 use crate::text::phrases::{line, name};
 use crate::text::terminal::wrap_words;
@@ -96,14 +96,13 @@ pub(crate) fn reviewed_plan(
             &whole::joined(old_files, linter.config()),
             std::slice::from_ref(&plan.result),
         ];
-        let mut report = DiffReport::between(sides, old.project.analysed, NewSide::Change, linter)?;
+        let mut report = DiffReport::between(sides, old.project.loaded, NewSide::Change, linter)?;
         // The result has no comments from the new files, and so none of their allows.
         remove_accepted(&mut report.consequences, || {
             if !new.project.cluster.parsed().is_script {
                 return new.findings(old, linter);
             }
-            let linter = linter.without_previews();
-            linter.lint_findings_only(new_files, linter.analyse(new_files).as_ref())
+            linter.lint(new_files, None, LintOptions::FINDINGS)
         });
         if report.has_changes() {
             report.outdated = outdated::note(cib, new.project.cluster.cib);

@@ -7,7 +7,7 @@ use super::consequences::findings::{Unmatched, only_in};
 use crate::linter::analysis::free_xml_trees;
 use crate::linter::review::Review;
 use crate::linter::shared_machines::{self, Linted};
-use crate::linter::{Config, Linter};
+use crate::linter::{Config, LintOptions, Linter};
 use crate::report::mistake::Renames;
 
 /// A cluster of the new side.
@@ -53,7 +53,7 @@ pub(crate) fn new_findings(clusters: &[Versions<'_>]) -> Vec<Vec<Consequence>> {
 fn lint<'s>(clusters: impl Iterator<Item = &'s [SourceFile]>, linters: &[Linter]) -> Vec<Review> {
     let mut jobs = Vec::new();
     for (sources, linter) in clusters.zip(linters) {
-        let review = linter.lint_findings_only(sources, linter.analyse(sources).as_ref());
+        let review = linter.lint(sources, None, LintOptions::FINDINGS);
         free_xml_trees(sources);
         jobs.push((review, sources, linter));
     }

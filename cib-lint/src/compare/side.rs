@@ -9,10 +9,10 @@ use cib_model::host::HostFileKind;
 use cib_model::input::FileKind;
 use cib_model::internal::Quorum;
 
-use crate::linter::Linter;
-use crate::linter::analysis::AnalysedFile;
+use crate::linter::analysis::LoadedFile;
 use crate::linter::project::Project;
 use crate::linter::review::Review;
+use crate::linter::{LintOptions, Linter};
 
 /// What the new side is to the old one.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -38,7 +38,7 @@ pub(crate) struct Side<'s, 'p> {
     pub(super) is_text: bool,
     /// Whether `cib` comes before the related files, as in [`sources`](Self::sources).
     is_cib_first: bool,
-    analysed: OnceCell<Option<AnalysedFile>>,
+    loaded: OnceCell<Option<LoadedFile>>,
 }
 
 impl<'s, 'p> Side<'s, 'p> {
@@ -62,7 +62,7 @@ impl<'s, 'p> Side<'s, 'p> {
             cib: if is_script { result } else { project.source },
             is_text: project.translation.is_some() && !is_script,
             is_cib_first: sources.first().is_some_and(FileKind::is_read_as_cib),
-            analysed: OnceCell::new(),
+            loaded: OnceCell::new(),
         }
     }
 
@@ -143,26 +143,32 @@ impl<'s, 'p> Side<'s, 'p> {
     }
 
     /// Returns the CIB as the lint reads it.
-    pub(super) fn analysed(&self, other: &Side<'_, '_>, linter: &Linter) -> Option<&AnalysedFile> {
+    pub(super) fn loaded(&self, other: &Side<'_, '_>, linter: &Linter) -> Option<&LoadedFile> {
         // Findings refer to related files by their position.
         let has_same_files = self.is_cib_first && (self.has_own_files || other.related.is_empty());
-        if let Some(file) = self.project.analysed.filter(|_| has_same_files) {
+        if let Some(file) = self.project.loaded.filter(|_| has_same_files) {
             return Some(file);
         }
-        let analyse = || linter.analyse(&self.sources(other));
-        self.analysed.get_or_init(analyse).as_ref()
+        let load = || linter.load(&self.sources(other));
+        self.loaded.get_or_init(load).as_ref()
     }
 
     /// Returns the findings of this side, without causes and verdicts.
     pub(super) fn findings(&self, other: &Side<'_, '_>, linter: &Linter) -> Review {
-        let linter = linter.without_previews();
-        linter.lint_findings_only(&self.sources(other), self.analysed(other, &linter))
+        linter.lint(
+            &self.sources(other),
+            self.loaded(other, linter),
+            LintOptions::FINDINGS,
+        )
     }
 
     /// Like [`findings`](Self::findings), with the causes and verdicts.
     pub(super) fn review(&self, other: &Side<'_, '_>, linter: &Linter) -> Review {
-        let linter = linter.without_previews();
-        linter.lint_analysed(&self.sources(other), self.analysed(other, &linter))
+        linter.lint(
+            &self.sources(other),
+            self.loaded(other, linter),
+            LintOptions::VERDICTS,
+        )
     }
 
     /// Returns whether both sides have the same files to lint, apart from the name of the CIB.

@@ -6,7 +6,7 @@ use cib_model::{SourceFile, Span, facts};
 use cib_rules::{Example, Rule};
 
 use super::syntax::Rewritten;
-use crate::linter::{Config, Linter};
+use crate::linter::{Config, LintOptions, Linter};
 use crate::report::{FileReport, Location, Report};
 
 /// The file name of a CIB in the syntax of crm or pcs.
@@ -122,7 +122,8 @@ pub(super) fn lint(
         rules: vec![rule],
         ..Config::default()
     });
-    linter.report_only(&sources(example, cib.map(|it| it.xml.as_str())))
+    let sources = sources(example, cib.map(|it| it.xml.as_str()));
+    linter.lint(&sources, None, LintOptions::SUGGESTIONS).report
 }
 
 /// Renders each file of an example. A lone configuration needs no name.

@@ -1,13 +1,14 @@
 //! The fixes that a round can choose from, and their order.
 
-use cib_model::Cluster;
 use cib_model::secrets::Secrets;
+use cib_model::{Cluster, SourceFile};
 use cib_rules::{Fix, Safety, Severity};
 use foldhash::HashMap;
 
 use super::attempt::{Attempt, FindingKey};
-use crate::linter::analysis::Analysis;
+use crate::linter::analysis::{Analysis, LoadedFile};
 use crate::linter::review::Review;
+use crate::linter::{Detail, LintOptions, Linter};
 use crate::report::ReportedFinding;
 use crate::report::suggestion::Document;
 
@@ -30,6 +31,15 @@ pub(super) enum Purpose {
     Repair,
     /// It fixes an info that the user has not asked for by name, which is not worth an action on a service.
     Tidying,
+}
+
+/// Returns the findings with all their proposals, whatever the output shows.
+pub(super) fn lint_for_fixes(linter: &Linter, sources: &[SourceFile], file: &LoadedFile) -> Review {
+    linter.lint(
+        sources,
+        Some(file),
+        LintOptions::FINDINGS.with_detail(Detail::All),
+    )
 }
 
 /// Returns the fixes for the first file that have a safety of `least` or higher.

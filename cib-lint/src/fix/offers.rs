@@ -7,11 +7,11 @@ use cib_rules::{Safety, Severity};
 use foldhash::HashMap;
 
 use super::attempt::{Attempt, FindingKey, FixRejection};
-use super::related_files;
-use super::rounds::{Rounds, analyse};
-use crate::linter::Linter;
-use crate::linter::analysis::AnalysedFile;
+use super::files::{load, related_files};
+use super::rounds::Rounds;
+use crate::linter::analysis::LoadedFile;
 use crate::linter::review::Review;
+use crate::linter::{Detail, Linter};
 use crate::report::effect::Effect;
 use crate::report::suggestion::Suggestion;
 use crate::report::{FileReport, ReportedFinding};
@@ -26,7 +26,7 @@ impl Linter {
     ) -> Option<usize> {
         let source = &fixed.source;
         let related = related_files(source, files);
-        let file = analyse(source, &related, self);
+        let file = load(source, &related, self);
         let budget = |cluster: &Cluster<'_>| self.budget(cluster, 0).half().half();
         let rounds = Rounds::new(self, &file, &related, Safety::Unsafe);
         let more = rounds.limited_to(Severity::Info, &budget).run();
@@ -45,25 +45,26 @@ impl Linter {
     }
 
     /// Tries the fixes that the output shows for one file of a review. `None` if it shows none.
-    /// `analysed` is the CIB of the `cluster`, if an earlier step has kept it.
+    /// `loaded` is the CIB of the `cluster`, if an earlier step has kept it.
     pub(crate) fn refused_fixes(
         &self,
         review: &Review,
         file: usize,
         source: &SourceFile,
         cluster: &[SourceFile],
-        analysed: Option<&AnalysedFile>,
+        loaded: Option<&LoadedFile>,
+        detail: Detail,
     ) -> Option<Refusals> {
         let file = review.report.files.get(file)?;
         file.findings()
-            .filter(|finding| self.shows_fix(finding.severity))
+            .filter(|finding| detail.shows_fix(finding.severity))
             .find(|finding| {
                 finding
                     .fix
                     .as_ref()
                     .is_some_and(|fix| fix.safety != Safety::Manual)
             })?;
-        let mildest = if self.shows_fix(Severity::Info) {
+        let mildest = if detail.shows_fix(Severity::Info) {
             Severity::Info
         } else {
             Severity::Warning
@@ -73,9 +74,9 @@ impl Linter {
         // The rounds need the fixed file first, because findings refer to the others by their position.
         let is_first_cib =
             std::ptr::eq(source, cluster.first()?) && FileKind::is_read_as_cib(source);
-        let unfixed = match analysed {
+        let unfixed = match loaded {
             Some(file) if is_first_cib => file.clone(),
-            _ => analyse(source, &related, self),
+            _ => load(source, &related, self),
         };
         let verify = |mildest, work| {
             let budget = |cluster: &Cluster<'_>| self.budget(cluster, work);

@@ -8,11 +8,13 @@ use cib_model::{Cluster, SourceFile};
 use cib_rules::{Safety, Severity};
 
 use super::attempt::{Attempt, FindingKey, FixRejection};
-use super::candidate::{Candidate, candidates};
+use super::bisection::Decisions;
+use super::candidate::{Candidate, candidates, lint_for_fixes};
+use super::files::with_related;
 use super::overlap::partition_disjoint;
-use super::verify::{FixVerifier, Verdicts};
+use super::verify::FixVerifier;
 use crate::linter::Linter;
-use crate::linter::analysis::{AnalysedCib, AnalysedFile};
+use crate::linter::analysis::{LoadedFile, OwnedCluster};
 use crate::linter::review::Review;
 use crate::report::effect::Effect;
 
@@ -24,10 +26,9 @@ type InitialBudget<'b> = &'b dyn Fn(&Cluster<'_>) -> Budget;
 
 /// What stays the same in all rounds.
 pub(super) struct Rounds<'r> {
-    /// A linter that keeps the proposals of its findings, whatever the output needs.
-    pub(super) linter: Linter,
+    linter: &'r Linter,
     /// It was read as the first file, followed by the `related` ones.
-    unfixed: &'r AnalysedFile,
+    unfixed: &'r LoadedFile,
     related: &'r [SourceFile],
     least: Safety,
     /// The mildest severity whose fixes are tried.
@@ -38,20 +39,20 @@ pub(super) struct Rounds<'r> {
 }
 
 pub(super) struct Outcome {
-    pub(super) file: AnalysedFile,
+    pub(super) file: LoadedFile,
     pub(super) applied: Vec<Attempt>,
     pub(super) refused: Vec<(Attempt, FixRejection)>,
 }
 
 impl<'r> Rounds<'r> {
     pub(super) fn new(
-        linter: &Linter,
-        unfixed: &'r AnalysedFile,
+        linter: &'r Linter,
+        unfixed: &'r LoadedFile,
         related: &'r [SourceFile],
         least: Safety,
     ) -> Self {
         Self {
-            linter: Linter::new(linter.config().clone()),
+            linter,
             unfixed,
             related,
             least,
@@ -79,14 +80,14 @@ impl<'r> Rounds<'r> {
 
         for round in 0..=MAX_ROUNDS {
             let files = with_related(&outcome.file.source, self.related);
-            let review = self.linter.lint_findings_only(&files, Some(&outcome.file));
-            let verdicts = self.try_fixes(&review, &outcome.file);
-            let Verdicts {
+            let review = lint_for_fixes(self.linter, &files, &outcome.file);
+            let decisions = self.try_fixes(&review, &outcome.file);
+            let Decisions {
                 accepted,
                 uncovered,
                 refused,
                 result,
-            } = verdicts.unwrap_or_default();
+            } = decisions.unwrap_or_default();
 
             // A fix that is refused now can pass after the others, so only the last round counts.
             let secrets = Secrets::of(&files);
@@ -135,8 +136,8 @@ impl<'r> Rounds<'r> {
 
     /// Tries batches of fixes that have one purpose and do not overlap, until some are accepted. `None` if the file cannot
     /// be fixed.
-    fn try_fixes<'f>(&self, review: &'f Review, file: &AnalysedFile) -> Option<Verdicts<'f>> {
-        let original = file.analysis(&self.linter)?;
+    fn try_fixes<'f>(&self, review: &'f Review, file: &LoadedFile) -> Option<Decisions<'f>> {
+        let original = file.analysis(self.linter)?;
         let mut open = candidates(review, original, self.least);
         open.retain(|fix| fix.finding.severity >= self.mildest);
         let translation = file.translation();
@@ -145,7 +146,7 @@ impl<'r> Rounds<'r> {
         }
 
         // Each round can be harmless while their sum is not.
-        let total_effect = |result: &AnalysedCib| self.total_effect(result);
+        let total_effect = |result: &OwnedCluster| self.total_effect(result);
         let verifier = FixVerifier {
             file,
             original,
@@ -158,10 +159,10 @@ impl<'r> Rounds<'r> {
             total_effect: (self.least == Safety::Safe).then_some(&total_effect),
         };
 
-        let mut verdicts = Verdicts::default();
-        verifier.screen(&mut open, &mut verdicts);
+        let mut decisions = Decisions::default();
+        verifier.screen(&mut open, &mut decisions);
 
-        while verdicts.result.is_none() {
+        while decisions.result.is_none() {
             let Some(first) = open.iter().map(Candidate::turn).min() else {
                 break;
             };
@@ -169,23 +170,13 @@ impl<'r> Rounds<'r> {
             let alike = open.extract_if(.., |fix| fix.turn() == first).collect();
             let (batch, later) = partition_disjoint(alike);
             open.extend(later);
-            verifier.bisect(&batch, &mut verdicts);
+            verifier.bisect(&batch, &mut decisions);
         }
-        Some(verdicts)
+        Some(decisions)
     }
 
     /// Returns what a cluster that runs with the unfixed text does if it gets this configuration.
-    pub(super) fn total_effect(&self, result: &AnalysedCib) -> Option<Effect> {
-        self.unfixed.analysis(&self.linter)?.trial(result).effect()
+    pub(super) fn total_effect(&self, result: &OwnedCluster) -> Option<Effect> {
+        self.unfixed.analysis(self.linter)?.trial(result).effect()
     }
-}
-
-/// Returns a text, followed by its related files.
-pub(super) fn with_related(text: &SourceFile, related: &[SourceFile]) -> Vec<SourceFile> {
-    std::iter::once(text).chain(related).cloned().collect()
-}
-
-/// Reads a text for the rounds.
-pub(super) fn analyse(text: &SourceFile, related: &[SourceFile], linter: &Linter) -> AnalysedFile {
-    AnalysedFile::new(text, &with_related(text, related), linter.config())
 }

@@ -4,16 +4,16 @@
 use cib_model::secrets::Secrets;
 
 use super::attempt::{Attempt, FindingKey};
-use super::candidate::{Candidate, candidates};
+use super::candidate::{Candidate, candidates, lint_for_fixes};
+use super::files::with_related;
 use super::overlap::partition_disjoint;
-use super::rounds::with_related;
 use super::verify::{FixVerifier, edits_of};
-use crate::linter::analysis::AnalysedFile;
+use crate::linter::analysis::LoadedFile;
 
 impl FixVerifier<'_> {
     /// Returns the file with these fixes and the uncovered ones, and the latter. `None` unless this run may apply them, and
     /// the whole change passes the checks of a single fix.
-    pub(super) fn complete(&self, fixes: &[Candidate<'_>]) -> Option<(AnalysedFile, Vec<Attempt>)> {
+    pub(super) fn complete(&self, fixes: &[Candidate<'_>]) -> Option<(LoadedFile, Vec<Attempt>)> {
         if !self.budget.borrow_mut().pay_fixes() {
             return None;
         }
@@ -22,7 +22,7 @@ impl FixVerifier<'_> {
         let file = self.fixed_file(self.file, self.original.edited(&edits)?, &edits)?;
         let sources = with_related(&file.source, self.related);
         let linter = self.original.linter;
-        let review = linter.lint_findings_only(&sources, Some(&file));
+        let review = lint_for_fixes(linter, &sources, &file);
         // A milder finding is no obstacle, and has its turn in a later round.
         let mildest = fixes.iter().map(|fix| fix.finding.severity).min()?;
 

@@ -1,35 +1,35 @@
-//! Verifies fixes in a trial, and uses bisection to find those that must be rejected.
+//! Verifies a set of fixes in a trial.
 
 use std::cell::RefCell;
 
-use cib_model::change::{Commands, Impact};
+use cib_model::change::Impact;
 use cib_model::diff::{Diff, PropertyKind, changes_between};
 use cib_model::input::Translation;
 use cib_model::internal::{
     Budget, FailoverCheck, StableSort as _, has_too_many_instances, literal_edit,
 };
-use cib_model::text::{Edit, Language, apply_edits};
+use cib_model::text::{Edit, apply_edits};
 use cib_model::xml::Root;
 use cib_model::{Cluster, SourceFile, Span};
-use cib_rules::internal::{FencingEffect, traits};
+use cib_rules::internal::FencingEffect;
 use cib_rules::{Category, Safety, Severity};
 use foldhash::{HashMap, HashSet};
 
-use super::attempt::{Attempt, FindingKey, FixRejection, Rejection};
+use super::attempt::{FindingKey, FixRejection, Rejection};
 use super::candidate::{Candidate, Purpose};
-use super::rounds::analyse;
+use super::files::load;
 use crate::compare::consequences::gates::{ChangeGate, Reaction};
 use crate::hazards::ChangeReview;
-use crate::linter::analysis::{AnalysedCib, AnalysedFile, Analysis};
+use crate::linter::analysis::{Analysis, LoadedFile, OwnedCluster};
 use crate::linter::diagnostic::Diagnostic;
 use crate::linter::trial::Trial;
 use crate::report::effect::{Effect, are_limited_to_operations};
 
 /// Returns the effect of all rounds, if they end with this configuration.
-type TotalEffect<'e> = &'e dyn Fn(&AnalysedCib) -> Option<Effect>;
+type TotalEffect<'e> = &'e dyn Fn(&OwnedCluster) -> Option<Effect>;
 
 pub(super) struct FixVerifier<'v> {
-    pub(super) file: &'v AnalysedFile,
+    pub(super) file: &'v LoadedFile,
     /// The analysis of that file.
     pub(super) original: Analysis<'v>,
     pub(super) related: &'v [SourceFile],
@@ -42,97 +42,9 @@ pub(super) struct FixVerifier<'v> {
     pub(super) total_effect: Option<TotalEffect<'v>>,
 }
 
-#[derive(Default)]
-pub(super) struct Verdicts<'f> {
-    pub(super) accepted: Vec<Candidate<'f>>,
-    /// The fixes of the findings that the accepted ones uncover, and without which they would not pass.
-    pub(super) uncovered: Vec<Attempt>,
-    pub(super) refused: Vec<(Candidate<'f>, Rejection)>,
-    /// The file after all accepted fixes. The next round starts from its analysis.
-    pub(super) result: Option<AnalysedFile>,
-}
-
 impl FixVerifier<'_> {
-    /// Refuses the fixes for which no trial is needed. Bisection would take two for each.
-    pub(super) fn screen<'f>(&self, fixes: &mut Vec<Candidate<'f>>, verdicts: &mut Verdicts<'f>) {
-        let commands = Commands::new(self.original.cluster, Language::Xml);
-        let rejection = |candidate: &Candidate<'_>| {
-            let edits = &candidate.fix.edits;
-            if candidate.purpose == Purpose::Tidying && candidate.fix.safety == Safety::Unsafe {
-                let changes = commands.changes_by(edits);
-                let effect =
-                    Effect::implied(changes.iter().filter_map(|change| commands.impact(change)));
-                if effect.is_disruptive {
-                    return Some(FixRejection::NotSelected.with_effect(effect.summary));
-                }
-            }
-
-            literal_edits(&self.file.source, self.file.translation()?, edits)
-                .is_none()
-                .then(|| FixRejection::NotLiteral.into())
-        };
-
-        for candidate in std::mem::take(fixes) {
-            match rejection(&candidate) {
-                Some(rejection) => verdicts.refused.push((candidate, rejection)),
-                None => fixes.push(candidate),
-            }
-        }
-    }
-
-    /// Accepts fixes with one purpose if they pass together. Otherwise tries each half in turn.
-    pub(super) fn bisect<'f>(&self, fixes: &[Candidate<'f>], verdicts: &mut Verdicts<'f>) {
-        if !self.budget.borrow_mut().pay_fixes() {
-            let rejected = fixes
-                .iter()
-                .map(|fix| (*fix, FixRejection::NotVerified.into()));
-            return verdicts.refused.extend(rejected);
-        }
-
-        let together = [&verdicts.accepted, fixes].concat();
-        let rejection = match self.try_with_uncovered(&together) {
-            Ok((result, uncovered)) => {
-                verdicts.accepted = together;
-                verdicts.uncovered = uncovered;
-                verdicts.result = Some(result);
-                return;
-            }
-            Err(rejection) => rejection,
-        };
-
-        let (first, second): (Vec<_>, Vec<_>) = if needs_working_devices(&rejection) {
-            // Correcting one of two swapped bans would pass, but only because the other device stays broken.
-            fixes
-                .iter()
-                .partition(|fix| fix.finding.rule == fixes[0].finding.rule)
-        } else {
-            let (first, second) = fixes.split_at((fixes.len() / 2).max(1));
-            (first.to_vec(), second.to_vec())
-        };
-        if second.is_empty() {
-            return verdicts
-                .refused
-                .extend(fixes.iter().map(|fix| (*fix, rejection.clone())));
-        }
-        self.bisect(&first, verdicts);
-        self.bisect(&second, verdicts);
-    }
-
-    /// Tries fixes on their own. If they cause further findings, tries them together with the fixes of those.
-    fn try_with_uncovered(
-        &self,
-        fixes: &[Candidate<'_>],
-    ) -> Result<(AnalysedFile, Vec<Attempt>), Rejection> {
-        match self.try_apply(fixes) {
-            Ok(result) => Ok((result, Vec::new())),
-            Err(rejection) if matches!(rejection.reason, FixRejection::MoreFindings(_)) => {
-                self.complete(fixes).ok_or(rejection)
-            }
-            Err(rejection) => Err(rejection),
-        }
-    }
-
-    fn try_apply(&self, fixes: &[Candidate<'_>]) -> Result<AnalysedFile, Rejection> {
+    /// Returns the file with these fixes, if they pass the checks.
+    pub(super) fn try_apply(&self, fixes: &[Candidate<'_>]) -> Result<LoadedFile, Rejection> {
         let edits = edits_of(fixes, self.original).ok_or(FixRejection::Misplaced)?;
         let copy = self
             .original
@@ -146,7 +58,7 @@ impl FixVerifier<'_> {
     /// Checks a copy in which these fixes are applied.
     pub(super) fn check(
         &self,
-        copy: &AnalysedCib,
+        copy: &OwnedCluster,
         fixes: &[Candidate<'_>],
     ) -> Result<(), Rejection> {
         let trial = &self.original.trial(copy);
@@ -244,7 +156,7 @@ impl FixVerifier<'_> {
     /// Runs the review that cib-gen's merges pass. `diff` is as in [`ChangeReview::of_fix`].
     fn check_hazards(
         &self,
-        copy: &AnalysedCib,
+        copy: &OwnedCluster,
         diff: Option<Diff>,
         purpose: Purpose,
     ) -> Result<(), Rejection> {
@@ -253,7 +165,7 @@ impl FixVerifier<'_> {
             None => [self.file.clone(), self.file.with_cib(copy.clone())],
             // The review reads XML, and takes a translation to be all that the cluster has.
             Some(_) => [self.original.cluster, copy.cluster()]
-                .map(|cluster| analyse(cluster.parsed().source, self.related, linter)),
+                .map(|cluster| load(cluster.parsed().source, self.related, linter)),
         };
         let gate = ChangeGate::Fix {
             revives_device: purpose == Purpose::Revival,
@@ -289,7 +201,7 @@ impl FixVerifier<'_> {
     /// Checks that the user has allowed the actions on services.
     fn check_disruption(
         &self,
-        copy: &AnalysedCib,
+        copy: &OwnedCluster,
         effect: Option<Effect>,
         purpose: Purpose,
     ) -> Result<(), Rejection> {
@@ -311,10 +223,10 @@ impl FixVerifier<'_> {
     /// Returns the user's file with the edits that have made `copy`, or `None` if that would not mean the same.
     pub(super) fn fixed_file(
         &self,
-        file: &AnalysedFile,
-        copy: AnalysedCib,
+        file: &LoadedFile,
+        copy: OwnedCluster,
         edits: &[Edit],
-    ) -> Option<AnalysedFile> {
+    ) -> Option<LoadedFile> {
         let Some(translation) = file.translation() else {
             return Some(file.with_cib(copy));
         };
@@ -322,7 +234,7 @@ impl FixVerifier<'_> {
         let source = &file.source;
         let edits = literal_edits(source, translation, edits)?;
         let text = source.with_text(apply_edits(source.text(), &edits));
-        let fixed = analyse(&text, self.related, self.original.linter);
+        let fixed = load(&text, self.related, self.original.linter);
         let is_same = fixed.translation()?.unread().len() <= translation.unread().len()
             && changes_between(copy.cluster(), fixed.cib()?.cluster()).is_empty();
         is_same.then_some(fixed)
@@ -337,14 +249,6 @@ pub(super) fn edits_of(fixes: &[Candidate<'_>], original: Analysis<'_>) -> Optio
         .collect();
     edits.stable_sort_by_key(|edit| edit.span);
     are_valid_edits(&edits, original.cluster.parsed().source.text()).then_some(edits)
-}
-
-/// Returns whether fixes were rejected for a problem that shows only while all fence devices work, such as a fence race.
-fn needs_working_devices(rejection: &Rejection) -> bool {
-    let FixRejection::MoreFindings(id) = rejection.reason else {
-        return false;
-    };
-    cib_rules::find(id).is_some_and(|rule| traits(rule).needs_working_devices)
 }
 
 /// Returns whether a finding only says how to complete an option whose name the fixes correct. For example,
@@ -380,7 +284,7 @@ fn can_act_on_service(old: &Cluster<'_>, new: &Cluster<'_>) -> bool {
 }
 
 /// Maps the edits of a translation to its text.
-fn literal_edits(
+pub(super) fn literal_edits(
     source: &SourceFile,
     translation: &Translation,
     edits: &[Edit],

@@ -12,7 +12,7 @@ use cib_rules::finding::Finding;
 use cib_rules::internal::traits;
 use cib_rules::{Rule, Severity, Subject};
 pub(crate) use comment::{CommentAllow, Directives};
-pub(crate) use expiry::Expiry;
+pub use expiry::Expiry;
 use glob::Pattern;
 
 use super::diagnostic::Diagnostic;
@@ -26,11 +26,19 @@ pub struct Allow {
     pub subject: Pattern,
     /// The reason why the findings are accepted.
     pub reason: String,
+    /// The last day on which the findings are accepted, if there is one.
+    pub expires: Option<Expiry>,
     /// The span of the entry, if it comes from a settings file and is not inherited. Only such an entry is reported as unused.
     pub place: Option<Span>,
 }
 
 impl Allow {
+    /// Returns the last day, if the allow accepts nothing at this time. Without a time, every expiry counts as passed.
+    pub(crate) fn passed_expiry(&self, now: Option<DateTime>) -> Option<Expiry> {
+        self.expires
+            .filter(|expiry| !now.is_some_and(|now| expiry.includes(now)))
+    }
+
     /// Returns the finding for an allow that matched nothing. If several clusters share the settings, another one may
     /// still need it. `open_subjects` are the objects of the open findings of its rule, if it has any.
     pub(crate) fn unused_finding(&self, open_subjects: Option<&BTreeSet<&str>>) -> Option<Finding> {

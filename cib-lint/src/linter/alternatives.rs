@@ -11,9 +11,9 @@ use cib_rules::internal::{Classification, CoreCheck, ids, traits};
 use foldhash::HashSet;
 
 use super::diagnostic::Diagnostic;
-use super::pass_options::PassOptions;
+use super::options::LintOptions;
 use super::related::RelatedFiles;
-use super::survey::CibInfo;
+use super::survey::CibSurvey;
 use super::{Diagnostics, Linter};
 use crate::report::core_reason::Reason;
 use crate::report::core_status::Status;
@@ -27,8 +27,8 @@ impl Linter {
         source: &SourceFile,
         translation: &Translation,
         found: &mut Diagnostics,
-        options: PassOptions,
-        info: &mut CibInfo,
+        options: LintOptions,
+        survey: &mut CibSurvey,
     ) {
         let mut spans = HashSet::default();
         let mut messages = HashSet::default();
@@ -47,16 +47,18 @@ impl Linter {
                 continue;
             };
 
-            let options = PassOptions {
+            let options = LintOptions {
                 links_causes: false,
-                document: Document::Alternative(index),
-                language: alternative.language(),
                 ..options
             };
             let own = self.with_analysis(&parsed, &related, |analysis| {
-                self.lint_derived(analysis, options, &mut CibInfo::default(), |span| {
-                    alternative.original(span)
-                })
+                self.lint_derived(
+                    analysis,
+                    Document::Alternative(index),
+                    options,
+                    &mut CibSurvey::default(),
+                    |span| alternative.original(span),
+                )
             });
             let new = own.into_iter().filter(|Diagnostic { rule, finding, .. }| {
                 !spans.contains(&(rule.id, finding.primary.span))
@@ -68,7 +70,7 @@ impl Linter {
                 if !tasks.is_empty() {
                     // The next alternative has the same message without the assumption.
                     lowered.push((diagnostic.rule.id, diagnostic.finding.message.clone()));
-                    leave_checks_open(&diagnostic, info);
+                    leave_checks_open(&diagnostic, survey);
                     lower(&mut diagnostic, &plays::places(source, &tasks));
                     open_tasks.extend(tasks);
                 }
@@ -76,7 +78,8 @@ impl Linter {
             }
             messages.extend(lowered);
         }
-        info.unjudged
+        survey
+            .unjudged
             .extend(plays::run_time_entry(source, &open_tasks));
     }
 }
@@ -97,8 +100,8 @@ fn lower(Diagnostic { finding, core, .. }: &mut Diagnostic, places: &BTreeSet<St
 }
 
 /// Takes the pass from each core check that a finding would decide.
-fn leave_checks_open(found: &Diagnostic, info: &mut CibInfo) {
-    let outcomes = info.core.iter_mut().flat_map(|outcomes| &mut outcomes.0);
+fn leave_checks_open(found: &Diagnostic, survey: &mut CibSurvey) {
+    let outcomes = survey.core.iter_mut().flat_map(|outcomes| &mut outcomes.0);
     for (check, outcome) in CoreCheck::ALL.into_iter().zip(outcomes) {
         // No node is fenced in maintenance mode.
         let is_concerned = found.core.classification.concerns(check)

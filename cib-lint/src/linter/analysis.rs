@@ -4,24 +4,26 @@
 //! | type | owns | belongs to |
 //! |---|---|---|
 //! | [`SourceFile`] | the XML tree and the secrets | the text alone |
-//! | [`AnalysedCib`] | the `Cluster`, and the results of the rules | one XML text with its related files and its `Config` |
-//! | [`AnalysedFile`] | the parsed related files, the translation, and an `AnalysedCib` | the user's file, with the same |
+//! | [`OwnedCluster`] | the `Cluster`, and the results of the rules | one XML text with its related files and its `Config` |
+//! | [`LoadedFile`] | the parsed related files, the translation, and an `OwnedCluster` | the user's file, with the same |
 //!
 //! An [`Analysis`] borrows these parts, and answers the queries.
+//! Each part is computed when a step first needs it, and there is no global cache. The edited copy of a trial is an
+//! [`OwnedCluster`] too.
 
 mod cache;
-mod cib;
-mod file;
+mod loaded_file;
+mod owned_cluster;
 
 pub(crate) use cache::AnalysisCache;
 pub(super) use cache::RuleResult;
-pub(crate) use cib::AnalysedCib;
-pub(super) use cib::disjoint;
 use cib_model::input::Companions;
 use cib_model::internal::{with_files_of, without_maintenance};
 use cib_model::text::Edit;
 use cib_model::{Cluster, Parsed, SourceFile};
-pub(crate) use file::AnalysedFile;
+pub(crate) use loaded_file::LoadedFile;
+pub(crate) use owned_cluster::OwnedCluster;
+pub(super) use owned_cluster::disjoint;
 
 use super::related::RelatedFiles;
 use super::{Config, Linter};
@@ -55,14 +57,14 @@ impl Linter {
 
 impl<'a> Analysis<'a> {
     /// Returns an edited copy of the CIB, or `None` if that is not well-formed.
-    pub(crate) fn edited(self, edits: &[Edit]) -> Option<AnalysedCib> {
+    pub(crate) fn edited(self, edits: &[Edit]) -> Option<OwnedCluster> {
         let edits = &disjoint(edits);
-        let make = || AnalysedCib::edited(self.cluster, &self.linter.config, edits);
+        let make = || OwnedCluster::edited(self.cluster, &self.linter.config, edits);
         self.cache.copy(edits, make)
     }
 
     /// Returns the analysis of a copy, with the same settings and related files.
-    pub(crate) fn of_copy(self, copy: &'a AnalysedCib) -> Self {
+    pub(crate) fn of_copy(self, copy: &'a OwnedCluster) -> Self {
         self.of_cluster(copy.cluster(), &copy.cache)
     }
 

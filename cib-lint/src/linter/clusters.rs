@@ -12,27 +12,27 @@ use cib_rules::internal::Classification;
 use foldhash::{HashMap, HashSet};
 
 use super::Linter;
-use super::analysis::AnalysedFile;
+use super::analysis::LoadedFile;
+use super::cluster_findings::ClusterFindings;
 use super::diagnostic::Diagnostic;
 use super::document::placeholder_cib;
-use super::found::Found;
-use super::pass_options::PassOptions;
+use super::options::LintOptions;
 use super::related::RelatedFiles;
 use super::review::{ClusterResult, Review};
-use super::survey::CibInfo;
+use super::survey::CibSurvey;
 use crate::report::FileReport;
 use crate::report::core_outcome::CoreOutcomes;
 use crate::report::ids::ClusterId;
 use crate::report::not_checked::{syntax, unjudged};
 
 impl Linter {
-    /// Returns all findings, accepted or not, and the record of what was not checked. `analysed` is as in
-    /// [`lint_analysed`](Self::lint_analysed).
-    pub(super) fn find_all(
+    /// Returns all findings, accepted or not, and the record of what was not checked. `loaded` is `None` unless there is
+    /// exactly one CIB.
+    pub(super) fn run_rules(
         &self,
         sources: &[SourceFile],
-        analysed: Option<&AnalysedFile>,
-        options: PassOptions,
+        loaded: Option<&LoadedFile>,
+        options: LintOptions,
     ) -> Review {
         let (cibs, others): (Vec<_>, Vec<_>) =
             (0..sources.len()).partition(|index| FileKind::is_read_as_cib(&sources[*index]));
@@ -50,32 +50,32 @@ impl Linter {
         let placeholder = placeholder_cib();
         let mut review = self.empty_review(sources, &main_files);
 
-        let mut add = |cib: Option<usize>, lint: &dyn Fn(&mut CibInfo) -> Found| {
+        let mut add = |cib: Option<usize>, lint: &dyn Fn(&mut CibSurvey) -> ClusterFindings| {
             let source = cib.map_or(&placeholder, |index| &sources[index]);
-            let mut info = CibInfo::default();
-            let findings = lint(&mut info);
-            if options.answers_core_checks {
-                info.core.get_or_insert_with(CoreOutcomes::unread);
+            let mut survey = CibSurvey::default();
+            let findings = lint(&mut survey);
+            if options.judges_nodes {
+                survey.core.get_or_insert_with(CoreOutcomes::unread);
             }
 
             add_findings(findings, cib, sources, &secrets, &mut review);
-            info.add_to(&mut review, cib.unwrap_or(main_file), source, &secrets);
+            survey.add_to(&mut review, cib.unwrap_or(main_file), source, &secrets);
         };
 
         let without_cib;
-        let related = if let ([cib], Some(file)) = (&cibs[..], analysed) {
-            add(Some(*cib), &|info| self.lint_file(file, options, info));
+        let related = if let ([cib], Some(file)) = (&cibs[..], loaded) {
+            add(Some(*cib), &|survey| self.lint_file(file, options, survey));
             file.given_files()
         } else {
             // Nothing tells to which of several CIBs the other files belong.
             for cib in cibs {
-                let file = self.analyse_file(&sources[cib], &[]);
-                add(Some(cib), &|info| self.lint_file(&file, options, info));
+                let file = self.load_file(&sources[cib], &[]);
+                add(Some(cib), &|survey| self.lint_file(&file, options, survey));
             }
             without_cib = RelatedFiles::read(sources);
             if !others.is_empty() || !without_cib.companions.is_empty() {
-                add(None, &|info| {
-                    self.lint_without_cib(&without_cib, options, info)
+                add(None, &|survey| {
+                    self.lint_without_cib(&without_cib, options, survey)
                 });
             }
             &without_cib
@@ -128,7 +128,8 @@ impl Linter {
         );
 
         // The comments for all other rules seem to have no effect here.
-        let mut review = self.apply_settings(review, sources);
+        review.compute_fingerprints(sources);
+        self.apply_settings(&mut review, sources);
         for file in &mut review.report.files {
             file.all_findings
                 .retain(|finding| rules.contains(&finding.rule));
@@ -163,9 +164,18 @@ impl Linter {
     }
 }
 
+impl Review {
+    pub(super) fn compute_fingerprints(&mut self, sources: &[SourceFile]) {
+        let secrets = Secrets::of(sources);
+        for (source, file) in sources.iter().zip(&mut self.report.files) {
+            file.compute_fingerprints(source, &secrets);
+        }
+    }
+}
+
 /// Adds the findings of one cluster to their files. `cib` is the index of the CIB, or `None` if related files are checked without one.
 fn add_findings(
-    mut found: Found,
+    mut found: ClusterFindings,
     cib: Option<usize>,
     sources: &[SourceFile],
     secrets: &Secrets<'_>,

@@ -13,7 +13,7 @@ use cib_rules::reading::{
 
 use super::diagnostic::Diagnostic;
 use super::read_errors::syntax_finding;
-use super::survey::CibInfo;
+use super::survey::CibSurvey;
 use super::{Diagnostics, Linter};
 use crate::report::not_checked::{plays, unjudged};
 
@@ -24,10 +24,10 @@ impl Linter {
         source: &SourceFile,
         translation: &Translation,
         parsed: &Parsed<'_>,
-        info: &mut CibInfo,
+        survey: &mut CibSurvey,
     ) -> Diagnostics {
         let play = Play::of_ansible(source);
-        let entries = &mut info.unjudged;
+        let entries = &mut survey.unjudged;
         if let Some(play) = play {
             entries.extend(plays::entries(source, play, translation));
         } else {

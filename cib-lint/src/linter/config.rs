@@ -4,7 +4,7 @@ use std::time::SystemTime;
 
 use super::checks;
 use super::document::is_placeholder;
-use crate::linter::allow::{Allow, Expiry};
+use crate::linter::allow::Allow;
 use crate::linter::selector::RuleSelection;
 use crate::linter::selector::RuleSelector;
 use cib_model::cluster::FencingHistory;
@@ -59,12 +59,10 @@ pub struct Config {
     pub selected: Vec<RuleSelector>,
     /// Severity overrides. If several match a rule, the last wins.
     pub severities: Vec<(RuleSelector, Severity)>,
-    /// The findings to accept instead of reporting them. This lacks the entries of a settings file that have `expires`.
+    /// The findings to accept instead of reporting them. If several cover a finding, the first gives the reason.
     pub allows: Vec<Allow>,
     /// Whether the user has no flags and no settings file, as on the web page. The advice then does not offer them.
     pub lacks_options: bool,
-    /// The allows that accept findings only until a certain day.
-    pub(crate) expiring_allows: Vec<(Allow, Expiry)>,
     /// The platform that the cluster runs on, if the user has stated it.
     pub(crate) current_platform: Option<&'static Platform>,
     /// The types of the agents that lie beside the configuration. What is known about an agent of that name does not apply.
@@ -121,7 +119,6 @@ impl Default for Config {
             severities: Vec::new(),
             allows: Vec::new(),
             lacks_options: false,
-            expiring_allows: Vec::new(),
             current_platform: None,
             has_whole_crm_files: false,
             local_node: None,
@@ -188,20 +185,6 @@ impl Config {
     pub(crate) fn known_rules(&self) -> Vec<&'static Rule> {
         let checks = self.checks.iter().map(|check| check.rule);
         self.rules.iter().copied().chain(checks).collect()
-    }
-
-    /// Returns all allows, each with its expiry if that keeps it from accepting anything now.
-    pub(crate) fn all_allows(&self) -> impl Iterator<Item = (&Allow, Option<Expiry>)> {
-        let has_ended = |expiry: &Expiry| !self.now.is_some_and(|now| expiry.includes(now));
-        let allows = self.allows_with_last_days();
-        allows.map(move |(allow, expiry)| (allow, expiry.filter(has_ended)))
-    }
-
-    /// Returns the same allows as [`all_allows`](Self::all_allows), each with its expiry if it has one.
-    pub(crate) fn allows_with_last_days(&self) -> impl Iterator<Item = (&Allow, Option<Expiry>)> {
-        let permanent = self.allows.iter().map(|allow| (allow, None));
-        let expiring = self.expiring_allows.iter();
-        permanent.chain(expiring.map(|(allow, expiry)| (allow, Some(*expiry))))
     }
 
     /// Returns the severity that these settings give to all findings of a rule.

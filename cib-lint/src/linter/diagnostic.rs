@@ -1,4 +1,7 @@
 //! A finding on its way from a rule to the report.
+//!
+//! A rule reports a `Finding`, which can contain secrets. A [`Diagnostic`] wraps it while the linter works on its cluster. It then
+//! becomes a `ReportedFinding`, with lines and without secrets.
 
 use std::borrow::Cow;
 

@@ -6,7 +6,7 @@ use cib_model::xml::XmlRecovery;
 use cib_model::{SourceFile, parse};
 
 use super::Linter;
-use super::analysis::{AnalysedFile, Analysis};
+use super::analysis::{Analysis, LoadedFile};
 use super::related::RelatedFiles;
 use crate::report::suggestion::Document;
 
@@ -26,7 +26,7 @@ impl Linter {
     pub(super) fn with_document<T>(
         &self,
         document: Document,
-        file: &AnalysedFile,
+        file: &LoadedFile,
         read: impl FnOnce(Analysis<'_>, Language) -> T,
     ) -> Option<T> {
         let derived = match document {

@@ -11,8 +11,8 @@ use cib_rules::internal::{
 };
 
 use super::analysis::Analysis;
+use super::cluster_findings::ClusterFindings;
 use super::core_checks::verdict::{Fenceability, Judge, NodeVerdict};
-use super::found::Found;
 
 /// The maximum number of nodes that the step names.
 const MAX_NAMED: usize = 3;
@@ -20,7 +20,7 @@ const MAX_NAMED: usize = 3;
 const MAX_JUDGED: usize = 32;
 
 /// Adds the first step to each help that needs one.
-pub(super) fn put_fencing_first(original: Analysis<'_>, found: &mut Found) {
+pub(super) fn put_fencing_first(original: Analysis<'_>, found: &mut ClusterFindings) {
     if !found.iter_mut().any(|found| found.finding.needs_fencing) {
         return;
     }
@@ -37,19 +37,12 @@ pub(super) fn put_fencing_first(original: Analysis<'_>, found: &mut Found) {
 
     let waiting = found.iter_mut().filter(|found| found.finding.needs_fencing);
     for Finding { help, .. } in waiting.map(|found| &mut found.finding) {
-        *help = help.take().map(|help| {
-            // "did you mean `two_node`?"
-            if help.contains('?') {
-                steps.clone().join("; ", help)
-            } else {
-                steps.clone().then(help.without_first())
-            }
-        });
+        *help = help.take().map(|help| help.after(steps.clone()));
     }
 }
 
 /// Returns the verdicts on the first nodes. Not every run answers the core checks, which have them all.
-fn verdicts(original: Analysis<'_>, found: &mut Found) -> Vec<NodeVerdict> {
+fn verdicts(original: Analysis<'_>, found: &mut ClusterFindings) -> Vec<NodeVerdict> {
     let cluster = original.cluster;
     let companions = &original.related.companions;
     let mut judge = Judge::new(cluster, companions, &original.linter.config);

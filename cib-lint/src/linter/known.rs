@@ -1,4 +1,5 @@
 //! Decides which findings an earlier state of a cluster already had. A baseline and `cib-lint diff` both ask here.
+//! That compares the `Mistake` of each finding: the value that it points at, and the faults that its rule declares.
 //!
 //! | module | compares |
 //! |---|---|

@@ -7,56 +7,56 @@ use cib_model::xml::{Root, XmlRecovery};
 use cib_model::{SourceFile, Span, parse};
 use cib_rules::reading;
 
-use super::analysis::{AnalysedFile, Analysis};
+use super::analysis::{Analysis, LoadedFile};
+use super::cluster_findings::ClusterFindings;
 use super::diagnostic::Diagnostic;
 use super::document::placeholder_cib;
-use super::found::Found;
-use super::pass_options::PassOptions;
+use super::options::{Detail, LintOptions};
 use super::project::cibs;
 use super::read_errors::{foreign_document, map_to_original, syntax_finding};
 use super::related::RelatedFiles;
 use super::selector::is_own_id;
-use super::survey::CibInfo;
+use super::survey::CibSurvey;
 use super::{Diagnostics, Linter, threads};
 use crate::report::not_checked::{Cause, unjudged};
 use crate::report::suggestion::Document;
 
 impl Linter {
     /// Reads the CIB among some sources, with the others as its related files. `None` unless there is exactly one.
-    pub(crate) fn analyse(&self, sources: &[SourceFile]) -> Option<AnalysedFile> {
+    pub(crate) fn load(&self, sources: &[SourceFile]) -> Option<LoadedFile> {
         match Vec::from_iter(cibs(sources))[..] {
-            [cib] => Some(self.analyse_file(cib, sources)),
+            [cib] => Some(self.load_file(cib, sources)),
             _ => None,
         }
     }
 
     /// Reads a CIB that is about to be linted.
-    pub(crate) fn analyse_file(&self, cib: &SourceFile, sources: &[SourceFile]) -> AnalysedFile {
+    pub(crate) fn load_file(&self, cib: &SourceFile, sources: &[SourceFile]) -> LoadedFile {
         // Nearly every configuration has findings, so compute the secrets and the line index in the background.
         let prepare_findings = || {
             Secrets::of([cib]).is_empty();
             cib.position(0);
         };
-        let analyse = || AnalysedFile::new(cib, sources, &self.config);
-        threads::with_background(self.threads(cib), analyse, prepare_findings)
+        let load = || LoadedFile::new(cib, sources, &self.config);
+        threads::with_background(self.threads(cib), load, prepare_findings)
     }
 
-    /// Returns the findings for a CIB and its related files. All other results go to `info`.
+    /// Returns the findings for a CIB and its related files. All other results go to `survey`.
     pub(super) fn lint_file(
         &self,
-        file: &AnalysedFile,
-        options: PassOptions,
-        info: &mut CibInfo,
-    ) -> Found {
+        file: &LoadedFile,
+        options: LintOptions,
+        survey: &mut CibSurvey,
+    ) -> ClusterFindings {
         if let Some(translation) = file.translation() {
             return self
-                .lint_translated(file, translation, options, info)
+                .lint_translated(file, translation, options, survey)
                 .into();
         }
         let Some(analysis) = file.analysis(self) else {
             let recovery = file.recovery.clone().unwrap_or_default();
             return self
-                .lint_malformed(file, &recovery, None, options, info)
+                .lint_malformed(file, &recovery, None, options, survey)
                 .into();
         };
 
@@ -65,43 +65,42 @@ impl Linter {
             // Another element may still wrap a CIB.
             let recovery = XmlRecovery::of(&file.source);
             return self
-                .lint_malformed(file, &recovery, Some(parsed.root_tag), options, info)
+                .lint_malformed(file, &recovery, Some(parsed.root_tag), options, survey)
                 .into();
         }
-        self.lint_cib(analysis, options, info, &|_| true)
+        self.lint_cib(analysis, Document::Xml, options, survey, &|_| true)
     }
 
     /// Lints related files without a CIB. An empty one stands in.
     pub(super) fn lint_without_cib(
         &self,
         related: &RelatedFiles<'_>,
-        mut options: PassOptions,
-        info: &mut CibInfo,
-    ) -> Found {
-        options.document = Document::Placeholder;
+        options: LintOptions,
+        survey: &mut CibSurvey,
+    ) -> ClusterFindings {
         let placeholder = placeholder_cib();
         let Ok(parsed) = parse(&placeholder) else {
-            return Found::default();
+            return ClusterFindings::default();
         };
         self.with_analysis(&parsed, related, |analysis| {
-            self.lint_cib(analysis, options, info, &|_| true)
+            self.lint_cib(analysis, Document::Placeholder, options, survey, &|_| true)
         })
     }
 
     /// Reports the syntax errors of malformed XML, and lints the configuration that could be recovered.
     fn lint_malformed(
         &self,
-        file: &AnalysedFile,
+        file: &LoadedFile,
         recovery: &XmlRecovery,
         root_tag: Option<Span>,
-        mut options: PassOptions,
-        info: &mut CibInfo,
+        options: LintOptions,
+        survey: &mut CibSurvey,
     ) -> Diagnostics {
         let (source, related) = (&file.source, file.related());
         // The file may be no CIB at all, such as the output of `crm_mon`.
         if let Some(finding) = foreign_document(source, root_tag, recovery) {
-            info.add_unread(Cause::Input, finding.primary.span, &finding.message);
-            let mut findings = self.lint_related_files(related);
+            survey.add_unread(Cause::Input, finding.primary.span, &finding.message);
+            let mut findings = self.lint_related_files(related, options.detail);
             self.push_if_enabled(&mut findings, reading::FOREIGN_DOCUMENT, finding);
             return findings;
         }
@@ -114,26 +113,25 @@ impl Linter {
             .iter()
             .partition(|error| is_session && has_prompt(source.slice(error.span)));
         if !prompts.is_empty() {
-            info.unjudged.push(unjudged::session(source.name()));
+            survey.unjudged.push(unjudged::session(source.name()));
         }
 
         // An error message of cibadmin, for example, is not even malformed XML.
         let is_xml = source.content().starts_with('<') || recovery.rest().is_some();
         let cause = if is_xml { Cause::Syntax } else { Cause::Input };
-        info.add_syntax_errors(cause, errors.iter().copied());
+        survey.add_syntax_errors(cause, errors.iter().copied());
         let mut findings = Vec::new();
         for error in errors {
             self.push_if_enabled(&mut findings, reading::XML_SYNTAX, syntax_finding(error));
         }
 
-        options.document = Document::Recovered;
         findings.extend(match recovery.rest().and_then(|rest| parse(rest).ok()) {
             Some(parsed) => self.with_analysis(&parsed, related, |recovered| {
-                self.lint_derived(recovered, options, info, |span| {
+                self.lint_derived(recovered, Document::Recovered, options, survey, |span| {
                     Some(recovery.original(span))
                 })
             }),
-            None => self.lint_related_files(related),
+            None => self.lint_related_files(related, options.detail),
         });
         findings
     }
@@ -142,13 +140,14 @@ impl Linter {
     pub(super) fn lint_derived(
         &self,
         derived: Analysis<'_>,
-        options: PassOptions,
-        info: &mut CibInfo,
+        document: Document,
+        options: LintOptions,
+        survey: &mut CibSurvey,
         original_span: impl Fn(Span) -> Option<Span>,
     ) -> Diagnostics {
         let is_written = |span| original_span(span).is_some();
-        let found = self.lint_cib(derived, options, info, &is_written);
-        info.machines.map_spans(&original_span);
+        let found = self.lint_cib(derived, document, options, survey, &is_written);
+        survey.machines.map_spans(&original_span);
 
         let mut findings = Vec::new();
         for found in found.into_iter() {
@@ -164,13 +163,17 @@ impl Linter {
     }
 
     /// Lints only the related files, for a CIB that cannot be read.
-    pub(super) fn lint_related_files(&self, related: &RelatedFiles<'_>) -> Diagnostics {
+    pub(super) fn lint_related_files(
+        &self,
+        related: &RelatedFiles<'_>,
+        detail: Detail,
+    ) -> Diagnostics {
         if related.companions.is_empty() && related.hosts.is_empty() {
             return Vec::new();
         }
 
-        let found =
-            self.lint_without_cib(related, PassOptions::ONLY_FINDINGS, &mut CibInfo::default());
+        let options = LintOptions::FINDINGS.with_detail(detail);
+        let found = self.lint_without_cib(related, options, &mut CibSurvey::default());
         found.into_iter().collect()
     }
 }

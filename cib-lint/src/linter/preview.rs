@@ -17,25 +17,13 @@ use cib_rules::{Category, Safety};
 use foldhash::{HashMap, HashSet};
 use previewer::Previewer;
 
-use super::analysis::AnalysedFile;
+use super::analysis::LoadedFile;
 use super::project::cibs;
 use super::review::Review;
-use super::{Diagnostics, Linter};
+use super::{Detail, Diagnostics, Linter};
 use crate::report::ReportedFinding;
 use crate::report::ids::{ClusterId, FindingId};
 use crate::report::suggestion::{Document, Proposal, Suggestion};
-
-/// The suggestions that an output shows with their commands.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub(crate) enum Previews {
-    /// The help gets no commands, and safe fixes are not verified.
-    None,
-    /// The terminal abbreviates infos and consequences, so their commands are not simulated.
-    #[cfg(feature = "cli")]
-    Terminal,
-    #[default]
-    All,
-}
 
 /// The result of a preview for one finding.
 pub(crate) struct Preview {
@@ -118,16 +106,17 @@ impl Review {
 
 impl Linter {
     /// Previews the open findings that were found in `sources`, whose files start at this index of the review.
-    /// `analysed` is their CIB, if an earlier step has kept it.
+    /// `loaded` is their CIB, if an earlier step has kept it.
     pub(crate) fn previews(
         &self,
         review: &Review,
         first_file: usize,
         sources: &[SourceFile],
-        analysed: Option<&AnalysedFile>,
+        loaded: Option<&LoadedFile>,
+        detail: Detail,
     ) -> HashMap<FindingId, Preview> {
         let mut previews = HashMap::default();
-        if self.previews == Previews::None {
+        if !detail.keeps_proposals() {
             return previews;
         }
 
@@ -142,7 +131,7 @@ impl Linter {
         }
 
         for open in by_cluster.values_mut() {
-            self.retain_shown_proposals(open);
+            retain_shown_proposals(open, detail);
         }
         by_cluster.retain(|_, open| !open.is_empty());
         if by_cluster.is_empty() {
@@ -157,9 +146,9 @@ impl Linter {
             let source = &sources[cluster.main_file - first_file];
             let is_alone = has_several_cibs && FileKind::is_read_as_cib(source);
             let related = if is_alone { &[] } else { sources };
-            let file = analysed
+            let file = loaded
                 .cloned()
-                .unwrap_or_else(|| AnalysedFile::new(source, related, &self.config));
+                .unwrap_or_else(|| LoadedFile::new(source, related, &self.config));
             for (id, mut preview) in self.preview_cluster(&file, &open, cluster.work) {
                 preview.suggestion = preview
                     .suggestion
@@ -170,23 +159,10 @@ impl Linter {
         previews
     }
 
-    /// Keeps those of the open findings of a cluster whose proposal the output shows.
-    fn retain_shown_proposals(&self, open: &mut Vec<&ReportedFinding>) {
-        let causes = open
-            .iter()
-            .filter(|finding| self.previews != Previews::All && !finding.has_configured_severity);
-        let causes: HashSet<_> = causes.map(|finding| finding.id).collect();
-        open.retain(|finding| {
-            finding.proposal.is_some()
-                && self.shows_remedy(finding.severity)
-                && !finding.cause.is_some_and(|cause| causes.contains(&cause))
-        });
-    }
-
     /// Previews the proposals of one cluster, whose earlier trials have done this `work`.
     fn preview_cluster(
         &self,
-        file: &AnalysedFile,
+        file: &LoadedFile,
         open: &[&ReportedFinding],
         mut work: usize,
     ) -> Vec<(FindingId, Preview)> {
@@ -214,4 +190,17 @@ impl Linter {
         }
         previews
     }
+}
+
+/// Keeps those of the open findings of a cluster whose proposal the output shows.
+fn retain_shown_proposals(open: &mut Vec<&ReportedFinding>, detail: Detail) {
+    let causes = open
+        .iter()
+        .filter(|finding| detail == Detail::Terminal && !finding.has_configured_severity);
+    let causes: HashSet<_> = causes.map(|finding| finding.id).collect();
+    open.retain(|finding| {
+        finding.proposal.is_some()
+            && detail.shows_suggestion(finding.severity)
+            && !finding.cause.is_some_and(|cause| causes.contains(&cause))
+    });
 }

@@ -1,4 +1,6 @@
 //! Loads a cluster from its files and settings. Every report starts here.
+//!
+//! Unlike the lint, this refuses malformed input. The reports read the verdicts, and never decide them again; only a probe adds to them.
 
 use std::fmt;
 
@@ -10,7 +12,7 @@ use cib_model::internal::{
 use cib_model::secrets::Secrets;
 use cib_model::{Cluster, SourceFile, Span, parse};
 
-use super::analysis::{AnalysedFile, AnalysisCache, free_xml_trees};
+use super::analysis::{AnalysisCache, LoadedFile, free_xml_trees};
 use super::related::RelatedFiles;
 use super::review::plays::locate_in_parts;
 use super::{Config, whole};
@@ -39,7 +41,7 @@ pub struct Project<'p> {
     pub(crate) cache: &'p AnalysisCache,
     /// What the lint reads from the same files, unless it reads them differently. It has its own translation of a text, and
     /// skips nothing around XML.
-    pub(crate) analysed: Option<&'p AnalysedFile>,
+    pub(crate) loaded: Option<&'p LoadedFile>,
 }
 
 /// Leaves out the configuration, which can contain passwords.
@@ -148,7 +150,7 @@ pub(crate) struct Loader<'l> {
     /// Files of another version, whose secrets are hidden too.
     pub(crate) others: &'l [SourceFile],
     /// The XML file among the sources, if an earlier step has read it with the same files and settings.
-    pub(crate) analysed: Option<&'l AnalysedFile>,
+    pub(crate) loaded: Option<&'l LoadedFile>,
     /// Whether the tasks and files of a playbook that could not be followed or read count as [`Project::unread`].
     pub(crate) lists_gaps_of_play: bool,
     /// Whether a line that cannot be read is an error.
@@ -161,7 +163,7 @@ impl<'l> Loader<'l> {
             sources,
             config,
             others: &[],
-            analysed: None,
+            loaded: None,
             lists_gaps_of_play: false,
             is_strict: true,
         }
@@ -177,8 +179,8 @@ impl<'l> Loader<'l> {
             sources, config, ..
         } = *self;
         let source = self.single_cib()?;
-        let mut file = self.analysed.cloned().unwrap_or_else(|| {
-            AnalysedFile::with_translator(source, sources, config, &|related| {
+        let mut file = self.loaded.cloned().unwrap_or_else(|| {
+            LoadedFile::with_translator(source, sources, config, &|related| {
                 let versions = [source].into_iter().chain(self.others);
                 translate(source, &related.context(versions, config))
             })
@@ -187,7 +189,7 @@ impl<'l> Loader<'l> {
         if file.cib().is_none()
             && let Some(trimmed) = without_surrounding_text(source)
         {
-            file = AnalysedFile::with_translator(&trimmed, sources, config, &|_| None);
+            file = LoadedFile::with_translator(&trimmed, sources, config, &|_| None);
             is_trimmed = true;
         }
         let translation = file.translation();
@@ -245,7 +247,7 @@ impl<'l> Loader<'l> {
             source,
             translation,
             cache: &cib.cache,
-            analysed: (translation.is_none() && !is_trimmed).then_some(&file),
+            loaded: (translation.is_none() && !is_trimmed).then_some(&file),
         }))
     }
 

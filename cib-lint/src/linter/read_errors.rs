@@ -2,8 +2,8 @@
 
 use cib_model::input::{FileId, OtherFormat};
 use cib_model::text::SyntaxError;
-use cib_model::xml::XmlRecovery;
-use cib_model::{SourceFile, Span, XmlError};
+use cib_model::xml::{Root, XmlRecovery};
+use cib_model::{SourceFile, Span, XmlError, parse};
 use cib_rules::finding::Finding;
 use cib_rules::{Label, Subject};
 
@@ -60,4 +60,13 @@ pub(super) fn foreign_document(
     let message = format!("the file starts with {name}: expected `cib` or one of its sections");
     let help = "save the configuration with `cibadmin --query > cib.xml`";
     Some(Finding::new(subject, tag, message).help(help))
+}
+
+/// Returns the finding for well-formed XML that neither is a CIB nor contains one.
+pub(crate) fn foreign_xml(source: &SourceFile) -> Option<Finding> {
+    let parsed = parse(source).ok()?;
+    if parsed.root != Root::Unknown {
+        return None;
+    }
+    foreign_document(source, Some(parsed.root_tag), &XmlRecovery::of(source))
 }

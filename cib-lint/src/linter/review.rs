@@ -1,4 +1,16 @@
 //! The result of a lint: the files with their findings, and the clusters with their verdicts.
+//!
+//! ```text
+//! Review
+//! |- report.files: FileReport     its name, its cluster, its gate, and its findings
+//! |    `- ReportedFinding         its message, id, state, severities, cause, mistake and suggestion
+//! |- clusters: ClusterResult      its main file, identity, verdicts, and what these say about the core checks
+//! `- not_checked: NotChecked      what could not be read or decided, and the predictions that were skipped
+//! ```
+//!
+//! Allows and baselines remove no finding, but set its state. `findings()` yields the open ones. [`Review::core_checks`] reads them
+//! all, and combines them with the verdicts into four answers, such as "`fence-node2` cannot connect".
+//! The outcome gives both the exit status and the last line of a report.
 
 mod cluster;
 mod excuse;
@@ -31,7 +43,7 @@ use crate::report::{Counts, FileReport, Report, ReportedFinding};
 pub struct Review {
     /// The files, with their findings.
     pub report: Report,
-    /// The indexes in [`Config::all_allows`](crate::linter::Config::all_allows) of the entries that matched nothing, although
+    /// The indexes in [`Config::allows`](crate::Config::allows) of the entries that matched nothing, although
     /// their rules ran.
     pub(crate) unused_allows: Vec<usize>,
     /// The number of findings that a baseline has, and that no longer occur.

@@ -1,10 +1,19 @@
 //! The steps for one parsed CIB, in their order. [`run`](crate::run) has those that follow, for all clusters.
+//!
+//! Suppose that the fence device of `node2` has `shh` for `ssh` in its URI:
+//!
+//! | step | in the example | module |
+//! |---|---|---|
+//! | Each rule queries the `Cluster`, and reports findings. | The transport is unknown; `node2` has no usable device. | |
+//! | Each mistake is corrected in a copy. Findings that then disappear are its consequences, and those that appear were hidden by a broken device. | The first finding causes the second. | `causes`, `revealed` |
+//! | If the CIB has rules with dates, the findings of later times are added. | It has none. | `periods` |
+//! | From its devices, the votes and the findings, each node gets one verdict, such as fenceable, broken, or disputed by an uncertain finding. | `node2` is broken. | `core_checks` |
+//! | Helps that need working fencing get that as their first step. | Neither needs it. | `fencing_first` |
 
 use cib_model::analysis::Upgrade;
 use cib_model::input::{Companions, HostFiles};
 use cib_model::resolved::Model;
 use cib_model::schema::ValidationReport;
-use cib_model::text::Language;
 use cib_model::{Cluster, Parsed, Span};
 use cib_rules::internal::{Classification, Skip, ids, may_concern_core_check, traits};
 use cib_rules::{Context, Rule, Severity, reading};
@@ -12,19 +21,20 @@ use cib_rules::{Context, Rule, Severity, reading};
 use super::allow::offer_allow;
 use super::analysis::{Analysis, AnalysisCache, RuleResult};
 use super::causes::link_causes;
+use super::cluster_findings::ClusterFindings;
 use super::core_checks::NodeSummary;
 use super::diagnostic::{Diagnostic, add_owners, add_values};
 use super::fencing_first::put_fencing_first;
-use super::found::Found;
-use super::pass_options::PassOptions;
-use super::preview::{Previews, add_disturbance, add_proposals};
+use super::options::{Detail, LintOptions};
+use super::preview::{add_disturbance, add_proposals};
 use super::read_errors::malformed_libvirt_xml_finding;
 use super::related::RelatedFiles;
 use super::review::machines::ClusterMachines;
-use super::survey::CibInfo;
+use super::survey::CibSurvey;
 use super::{Config, Diagnostics, Linter, checks, core_checks, threads};
 use crate::report::not_checked::unjudged;
 use crate::report::state::State;
+use crate::report::suggestion::Document;
 
 /// The rules that gave up, each with its reason.
 type Skips = Vec<(&'static Rule, Skip)>;
@@ -37,10 +47,11 @@ impl Linter {
     pub(super) fn lint_cib(
         &self,
         original: Analysis<'_>,
-        options: PassOptions,
-        info: &mut CibInfo,
+        document: Document,
+        options: LintOptions,
+        survey: &mut CibSurvey,
         is_written: &dyn Fn(Span) -> bool,
-    ) -> Found {
+    ) -> ClusterFindings {
         let Analysis {
             cluster,
             related,
@@ -49,81 +60,86 @@ impl Linter {
         } = original;
         let parsed = cluster.parsed();
         let file = parsed.source.name();
-        info.inspect(file, cluster, &related.companions, self);
-        if options.answers_core_checks {
-            info.areas = core_checks::areas(cluster, &related.companions, self);
+        survey.inspect(file, cluster, &related.companions, self);
+        if options.judges_nodes {
+            survey.areas = core_checks::areas(cluster, &related.companions, self);
         }
-        info.machines = ClusterMachines::new(cluster, &related.companions);
+        survey.machines = ClusterMachines::new(cluster, &related.companions);
 
         // Run the selected rules.
         let validation = self.config.validate(parsed);
         let context =
             self.config
                 .context(cluster, &validation, &related.companions, &related.hosts);
-        let (mut by_rule, mut skips) = self.run_selected_rules(&context, cache, options);
-        info.add_skips(file, &skips);
+        let (mut by_rule, mut skips) =
+            self.run_selected_rules(&context, cache, document, options.detail);
+        survey.add_skips(file, &skips);
         self.config
-            .excuse_shipped_agents(cluster, &mut by_rule, info);
+            .excuse_shipped_agents(cluster, &mut by_rule, survey);
 
         // The verdicts need the core rules even if the user ignores them. So does a rule that assumes working devices.
         let rules = &self.config.rules;
         let mut ignored = Vec::new();
-        if options.answers_core_checks
-            || rules.iter().any(|rule| traits(rule).needs_working_devices)
-        {
-            ignored = self.run_ignored_core_rules(context.fork(), cache, &mut skips, info);
+        if options.judges_nodes || rules.iter().any(|rule| traits(rule).needs_working_devices) {
+            ignored = self.run_ignored_core_rules(context.fork(), cache, &mut skips, survey);
         }
 
         // Correct the mistakes in a copy, to see which findings they cause, and which they hide.
         let rule_work = context.simulated_work();
         // The other half is left for trying the suggestions.
         let mut budget = self.budget(cluster, rule_work).half();
-        if options.links_causes && self.needs_causes(cluster, &by_rule) {
+        if options.links_causes && needs_causes(cluster, &by_rule, options.detail) {
             link_causes(original, &mut by_rule, &mut budget);
         }
         original.reveal(&mut by_rule, &ignored);
 
         // The present is checked even if there are too many later periods, so this skip decides no core check.
         let skipped_periods = original.add_periods(&mut by_rule, &mut budget);
-        info.work += rule_work + budget.take_spent();
-        info.add_skips(file, skipped_periods.as_slice());
+        survey.work += rule_work + budget.take_spent();
+        survey.add_skips(file, skipped_periods.as_slice());
 
-        let mut found = Found {
+        let mut found = ClusterFindings {
             by_rule,
-            ..Found::default()
+            ..ClusterFindings::default()
         };
-        if options.answers_core_checks {
+        if options.judges_nodes {
             found.ignored = ignored;
-            self.judge_nodes(cluster, related, &mut found, &skips, info);
+            self.judge_nodes(cluster, related, &mut found, &skips, survey);
         }
-        self.complete_helps(original, options, &mut found);
+        self.complete_helps(original, document, options.detail, &mut found);
         self.hide_unselected(&mut found);
 
         found.other = self.malformed_related_files(related);
         found
             .other
-            .extend(self.run_own_checks(rules, cluster, related, is_written, info));
+            .extend(self.run_own_checks(rules, cluster, related, is_written, survey));
 
-        if !self.is_brief {
+        if options.detail != Detail::Brief {
             add_values(parsed, found.iter_mut());
         }
 
         // An allow for a resource also accepts the findings about its operations.
-        if self.config.all_allows().next().is_some() {
+        if !self.config.allows.is_empty() {
             add_owners(cluster, found.iter_mut());
         }
         found
     }
 
     /// Adds the first step, the way to accept a risk, and the known effect to each help, and keeps the suggested changes for the previews.
-    fn complete_helps(&self, original: Analysis<'_>, options: PassOptions, found: &mut Found) {
+    fn complete_helps(
+        &self,
+        original: Analysis<'_>,
+        document: Document,
+        detail: Detail,
+        found: &mut ClusterFindings,
+    ) {
         put_fencing_first(original, found);
         if !self.config.lacks_options {
             found.iter_mut().for_each(offer_allow);
         }
         // A preview may replace the known effect, so its advice must not have that yet.
-        if self.previews != Previews::None && !options.omits_commands {
-            add_proposals(&mut found.by_rule, options.document);
+        if detail.keeps_proposals() {
+            add_proposals(&mut found.by_rule, document);
         }
         for Diagnostic { finding, .. } in found.iter_mut() {
             add_disturbance(finding);
@@ -134,11 +150,12 @@ impl Linter {
         &self,
         context: &Context<'_>,
         cache: &AnalysisCache,
-        options: PassOptions,
+        document: Document,
+        detail: Detail,
     ) -> (Vec<Diagnostics>, Skips) {
         // In crm and pcs text, the related locations decide whether a conflict is real.
-        let needs_details =
-            !self.is_brief || options.language != Language::Xml || is_small(context.cluster);
+        let is_translated = matches!(document, Document::Translated | Document::Alternative(_));
+        let needs_details = detail != Detail::Brief || is_translated || is_small(context.cluster);
 
         // Each thread has its own context, which collects the findings of one rule at a time.
         let threads = self.threads(context.cluster.parsed().source);
@@ -165,9 +182,9 @@ impl Linter {
         &self,
         cluster: &Cluster<'_>,
         related: &RelatedFiles<'_>,
-        found: &mut Found,
+        found: &mut ClusterFindings,
         skips: &Skips,
-        info: &mut CibInfo,
+        survey: &mut CibSurvey,
     ) {
         let nodes = NodeSummary::new(cluster, &related.companions, &self.config, found);
         if self.is_enabled(ids::NODE_WITHOUT_FENCING)
@@ -175,7 +192,7 @@ impl Linter {
             && let (Some(reason), Some(help)) = (&doubt.reason, &doubt.help)
         {
             let file = cluster.parsed().source.name();
-            info.unjudged.extend(unjudged::fencing(
+            survey.unjudged.extend(unjudged::fencing(
                 file,
                 cluster,
                 &nodes.unknown,
@@ -184,14 +201,14 @@ impl Linter {
             ));
         }
 
-        info.core = Some(core_checks::outcomes(
+        survey.core = Some(core_checks::outcomes(
             cluster,
             &related.companions,
             &nodes,
             skips,
             self,
         ));
-        info.verdicts = nodes.verdicts;
+        survey.verdicts = nodes.verdicts;
     }
 
     fn malformed_related_files(&self, related: &RelatedFiles<'_>) -> Diagnostics {
@@ -209,12 +226,12 @@ impl Linter {
         context: Context<'_>,
         cache: &AnalysisCache,
         skips: &mut Skips,
-        info: &mut CibInfo,
+        survey: &mut CibSurvey,
     ) -> Diagnostics {
         let is_wanted = |rule: &Rule| !self.is_enabled(rule.id) && may_concern_core_check(rule);
         let (mut found, own_skips) = self
             .config
-            .run_for_verdicts(is_wanted, context, cache, info);
+            .run_for_verdicts(is_wanted, context, cache, survey);
         skips.extend(own_skips);
         found.retain(|found| found.core.classification != Classification::NOT_CORE);
         for found in &mut found {
@@ -230,7 +247,7 @@ impl Linter {
         cluster: &Cluster<'_>,
         related: &RelatedFiles<'_>,
         is_written: &dyn Fn(Span) -> bool,
-        info: &mut CibInfo,
+        survey: &mut CibSurvey,
     ) -> Diagnostics {
         let mut model = None;
         let mut findings = Vec::new();
@@ -249,7 +266,7 @@ impl Linter {
                 is_written,
             });
 
-            info.add_undecided(check.rule, &outcome.unknown, cluster, companions);
+            survey.add_undecided(check.rule, &outcome.unknown, cluster, companions);
             findings.extend(
                 outcome
                     .findings
@@ -258,21 +275,6 @@ impl Linter {
             );
         }
         findings
-    }
-
-    /// Returns whether the causes are worth their trials. A brief report of a large file needs them only to raise a severity.
-    fn needs_causes(&self, cluster: &Cluster<'_>, found: &[Diagnostics]) -> bool {
-        let has = |severity| {
-            found
-                .iter()
-                .flatten()
-                .any(|found| found.severity() == severity)
-        };
-        if !self.is_brief || is_small(cluster) || (has(Severity::Warning) && has(Severity::Error)) {
-            return true;
-        }
-        log::debug!("limit: in a large file, this format names no causes");
-        false
     }
 }
 
@@ -288,8 +290,13 @@ impl Analysis<'_> {
         let config = &linter.config;
         let validation = config.validate(cluster.parsed());
         let mut context = config.context(cluster, &validation, &related.companions, &related.hosts);
-        let mut found =
-            linter.run_own_checks(rules, cluster, related, &|_| true, &mut CibInfo::default());
+        let mut found = linter.run_own_checks(
+            rules,
+            cluster,
+            related,
+            &|_| true,
+            &mut CibSurvey::default(),
+        );
         for rule in rules {
             found.extend(diagnostics(rule, cache.result(rule, &mut context)).0);
         }
@@ -329,7 +336,7 @@ impl Config {
         is_wanted: impl Fn(&Rule) -> bool,
         mut context: Context<'_>,
         cache: &AnalysisCache,
-        info: &mut CibInfo,
+        survey: &mut CibSurvey,
     ) -> (Diagnostics, Skips) {
         let (mut found, mut skips) = (Vec::new(), Vec::new());
         for rule in cib_rules::ALL.iter().filter(|rule| is_wanted(rule)) {
@@ -338,7 +345,7 @@ impl Config {
             found.extend(own);
             skips.extend(own_skips);
         }
-        self.excuse_shipped_agents(context.cluster, std::slice::from_mut(&mut found), info);
+        self.excuse_shipped_agents(context.cluster, std::slice::from_mut(&mut found), survey);
         (found, skips)
     }
 }
@@ -353,6 +360,24 @@ fn diagnostics(rule: &'static Rule, result: RuleResult) -> (Diagnostics, Skips) 
     }
     let skips = result.skips.into_iter().map(|skip| (rule, skip));
     (found, skips.collect())
+}
+
+/// Returns whether the causes are worth their trials. A brief report of a large file needs them only to raise a severity.
+fn needs_causes(cluster: &Cluster<'_>, found: &[Diagnostics], detail: Detail) -> bool {
+    let has = |severity| {
+        found
+            .iter()
+            .flatten()
+            .any(|found| found.severity() == severity)
+    };
+    if detail != Detail::Brief
+        || is_small(cluster)
+        || (has(Severity::Warning) && has(Severity::Error))
+    {
+        return true;
+    }
+    log::debug!("limit: in a large file, this format names no causes");
+    false
 }
 
 /// Returns whether even a brief report says which findings follow from others.

@@ -6,7 +6,7 @@ use cib_model::cluster::ResolvedPrimitive;
 use cib_rules::internal::traits;
 
 use super::diagnostic::Diagnostic;
-use super::survey::CibInfo;
+use super::survey::CibSurvey;
 use super::{Config, Diagnostics};
 use crate::report::not_checked::{Cause, NotChecked, Topic};
 
@@ -16,7 +16,7 @@ impl Config {
         &self,
         cluster: &Cluster<'_>,
         by_rule: &mut [Diagnostics],
-        info: &mut CibInfo,
+        survey: &mut CibSurvey,
     ) {
         for primitive in cluster.primitives() {
             let Some(shipped) = self.shipped_agent(primitive) else {
@@ -39,8 +39,8 @@ impl Config {
                 format!("the parameters of the repository's own agent `{shipped}`"),
             )
             .about(Topic::ShippedAgent);
-            if primitive.known_agent().is_some() && !info.unjudged.contains(&entry) {
-                info.unjudged.push(entry);
+            if primitive.known_agent().is_some() && !survey.unjudged.contains(&entry) {
+                survey.unjudged.push(entry);
             }
         }
     }

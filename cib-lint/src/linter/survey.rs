@@ -23,7 +23,7 @@ use crate::report::profile_hint::profile_hint;
 
 /// The identity of a cluster, and the parts of its CIB that were not checked.
 #[derive(Default)]
-pub(super) struct CibInfo {
+pub(super) struct CibSurvey {
     pub(super) identity: Identity,
     pub(super) machines: ClusterMachines,
     pub(super) release: Option<(Version, ReleaseOrigin)>,
@@ -47,7 +47,7 @@ pub(super) struct CibInfo {
     pub(super) unjudged: Vec<NotChecked>,
 }
 
-impl CibInfo {
+impl CibSurvey {
     /// Records text that could not be read.
     pub(super) fn add_unread(&mut self, cause: Cause, span: Span, message: &str) {
         self.unread.push((cause, span, message.to_owned()));

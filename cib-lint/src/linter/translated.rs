@@ -8,14 +8,14 @@ use cib_rules::{Severity, reading};
 use foldhash::HashSet;
 
 use super::alternatives::{equates_descriptions, is_between_branches};
-use super::analysis::AnalysedFile;
+use super::analysis::LoadedFile;
 use super::continuation::restore_backslashes;
 use super::diagnostic::Diagnostic;
-use super::pass_options::PassOptions;
+use super::options::{Detail, LintOptions};
 use super::read_errors::syntax_finding;
 use super::related::{RelatedFiles, map_to_text};
 use super::selector::is_own_id;
-use super::survey::CibInfo;
+use super::survey::CibSurvey;
 use super::{Diagnostics, Linter, role};
 use crate::report::not_checked::Cause;
 use crate::report::suggestion::Document;
@@ -24,10 +24,10 @@ impl Linter {
     /// Returns the findings about the text itself, followed by those about the configuration that it describes.
     pub(super) fn lint_translated(
         &self,
-        file: &AnalysedFile,
+        file: &LoadedFile,
         translation: &Translation,
-        options: PassOptions,
-        info: &mut CibInfo,
+        mut options: LintOptions,
+        survey: &mut CibSurvey,
     ) -> Diagnostics {
         let source = &file.source;
         let analysis = file.analysis(self);
@@ -35,40 +35,39 @@ impl Linter {
             Some(analysis) if analysis.cluster.parsed().is_script => Cause::Command,
             _ => Cause::Syntax,
         };
-        info.language = Some(translation.language());
-        info.add_syntax_errors(unread_cause, translation.unread());
-        info.add_syntax_errors(Cause::Command, translation.ignored());
-        info.add_syntax_errors(Cause::Partial, altering_damage(translation));
+        survey.language = Some(translation.language());
+        survey.add_syntax_errors(unread_cause, translation.unread());
+        survey.add_syntax_errors(Cause::Command, translation.ignored());
+        survey.add_syntax_errors(Cause::Partial, altering_damage(translation));
 
         let mut findings = self.syntax_findings(translation);
         let Some(analysis) = analysis else {
-            info.add_unread(
+            survey.add_unread(
                 Cause::Syntax,
                 Span::new(0, 0),
                 "the text cannot be converted to a CIB",
             );
-            findings.extend(self.lint_related_files(file.given_files()));
+            findings.extend(self.lint_related_files(file.given_files(), options.detail));
             return findings;
         };
 
         let (parsed, related) = (analysis.cluster.parsed(), analysis.related);
-        findings.extend(self.check_commands(source, translation, parsed, info));
+        findings.extend(self.check_commands(source, translation, parsed, survey));
         for finding in translation.role().into_iter().flat_map(role::ignored_keys) {
             self.push_if_enabled(&mut findings, reading::ROLE_VARIABLE_IGNORED, finding);
         }
 
         // The next run of Ansible would undo the change of a command.
         let is_ansible = translation.role().is_some() || Play::of_ansible(source).is_some();
-        let options = PassOptions {
-            document: Document::Translated,
-            language: translation.language(),
-            omits_commands: is_ansible && self.config.commands.is_none(),
-            ..options
-        };
+        if is_ansible && self.config.commands.is_none() {
+            options.detail = options.detail.min(Detail::Advice);
+        }
 
         let mut of_rules =
-            self.lint_derived(analysis, options, info, |span| translation.original(span));
-        if let Some(core) = &mut info.core
+            self.lint_derived(analysis, Document::Translated, options, survey, |span| {
+                translation.original(span)
+            });
+        if let Some(core) = &mut survey.core
             && translation.language() == Language::Crm
             && !parsed.is_script
         {
@@ -83,7 +82,7 @@ impl Linter {
             related,
             options,
         );
-        self.add_alternative_findings(source, translation, &mut of_rules, options, info);
+        self.add_alternative_findings(source, translation, &mut of_rules, options, survey);
         keep_what_the_text_shows(&mut of_rules, source, translation);
 
         related.locate_nodes(of_rules.iter_mut().map(|found| &mut found.finding));
@@ -128,7 +127,7 @@ impl Linter {
         source: &SourceFile,
         translation: &Translation,
         related: &RelatedFiles<'_>,
-        mut options: PassOptions,
+        mut options: LintOptions,
     ) {
         if Play::of_ansible(source).is_some() {
             return;
@@ -145,9 +144,13 @@ impl Linter {
 
         options.links_causes = false;
         let remaining = self.with_analysis(&parsed, related, |analysis| {
-            self.lint_derived(analysis, options, &mut CibInfo::default(), |span| {
-                translation.original(span)
-            })
+            self.lint_derived(
+                analysis,
+                Document::Translated,
+                options,
+                &mut CibSurvey::default(),
+                |span| translation.original(span),
+            )
         });
         let remaining: HashSet<_> = remaining
             .iter()

@@ -12,7 +12,7 @@ use cib_rules::internal::ids;
 use cib_rules::{Area, Category, Rule, Severity};
 
 use super::Diagnostics;
-use super::analysis::{AnalysedCib, Analysis, AnalysisCache, after_maintenance};
+use super::analysis::{Analysis, AnalysisCache, OwnedCluster, after_maintenance};
 use super::diagnostic::Diagnostic;
 use crate::report::effect::Effect;
 
@@ -35,7 +35,7 @@ pub(crate) enum Objection {
 }
 
 impl<'a> Analysis<'a> {
-    pub(crate) fn trial(self, copy: &'a AnalysedCib) -> Trial<'a> {
+    pub(crate) fn trial(self, copy: &'a OwnedCluster) -> Trial<'a> {
         Trial {
             original: self,
             copy: self.of_copy(copy),

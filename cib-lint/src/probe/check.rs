@@ -85,8 +85,8 @@ pub(super) enum HostCheck {
 impl Check {
     /// Resolves the parameters of a device for a node. Values that `cibsecret` stores remain `lrm://`.
     pub fn new<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>, node: &str) -> Self {
-        let value = |name| Some(cluster.device_parameter(device, name)?.value.as_str());
-        let settings = cluster.parameters_of(device);
+        let value = |name| Some(device.parameter(name)?.value.as_str());
+        let settings = device.parameters();
         let names: BTreeSet<_> = settings.iter().map(|setting| setting.name).collect();
         let passed = names
             .into_iter()
@@ -292,8 +292,8 @@ impl Check {
 
 /// Returns how long the fencer waits for a `status`, or else for the fencing, which starts with the same question.
 fn time_limit<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Duration {
-    let limit = cluster
-        .device_parameter(device, "pcmk_status_timeout")
+    let limit = device
+        .parameter("pcmk_status_timeout")
         .and_then(|setting| cluster.device_timeout(setting.value.as_str()))
         .or_else(|| cluster.uniform_requested_action(device)?.timeout)
         .or_else(|| cluster.fencing_timeout());

@@ -8,29 +8,31 @@ use std::borrow::Cow;
 use cib_model::SourceFile;
 use cib_model::internal::Play;
 
-use crate::linter::Linter;
 use crate::linter::review::Review;
+use crate::linter::{Detail, Linter};
 use crate::report::gate::Gate;
 use crate::report::ids::ClusterId;
 
 /// The settings that some of the clusters share.
 pub(crate) struct Scope<'r> {
     pub(crate) linter: &'r Linter,
+    pub(crate) detail: Detail,
     /// The settings file, in which unused allows are reported. Without it, they are left in [`Review::unused_allows`].
     pub(crate) settings: Option<&'r SourceFile>,
     pub(crate) gate: Gate,
 }
 
-/// Sources that are linted together. They are usually those of one cluster.
-pub(crate) struct Job<'r> {
-    /// The index of its scope.
+/// Files that are linted together. They are usually those of one cluster.
+pub(crate) struct Job<F = SourceFile> {
+    /// The index of its [`Scope`].
     pub(crate) scope: usize,
-    pub(crate) sources: &'r [SourceFile],
+    pub(crate) files: Vec<F>,
 }
 
 /// A job, and where the report has it.
 pub(super) struct PlacedJob<'r> {
     pub(super) linter: &'r Linter,
+    pub(super) detail: Detail,
     pub(super) sources: &'r [SourceFile],
     /// The index of the first source among the files of the report.
     pub(super) first_file: usize,
@@ -56,16 +58,16 @@ pub(crate) struct RunFile<'r> {
 /// settings files.
 pub(crate) struct RunFiles<'r> {
     scopes: &'r [Scope<'r>],
-    jobs: &'r [Job<'r>],
+    jobs: &'r [Job],
     list: Vec<RunFile<'r>>,
 }
 
 impl<'r> RunFiles<'r> {
     /// Lists the files for the review of these jobs, and moves the findings of each joined source to its files.
-    pub(super) fn split(scopes: &'r [Scope<'r>], jobs: &'r [Job<'r>], review: &mut Review) -> Self {
+    pub(super) fn split(scopes: &'r [Scope<'r>], jobs: &'r [Job], review: &mut Review) -> Self {
         let (linted, scope_of_linted): (Vec<_>, Vec<_>) = jobs
             .iter()
-            .flat_map(|job| job.sources.iter().map(|source| (source, job.scope)))
+            .flat_map(|job| job.files.iter().map(|source| (source, job.scope)))
             .unzip();
         let mut list = Vec::new();
         for (index, source) in review.split_plays(&linted).into_iter().enumerate() {
@@ -106,10 +108,11 @@ impl<'r> RunFiles<'r> {
         for job in self.jobs {
             jobs.push(PlacedJob {
                 linter: self.scopes[job.scope].linter,
-                sources: job.sources,
+                detail: self.scopes[job.scope].detail,
+                sources: &job.files,
                 first_file,
             });
-            first_file += job.sources.len();
+            first_file += job.files.len();
         }
         jobs
     }

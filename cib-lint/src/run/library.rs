@@ -8,7 +8,7 @@ use crate::change::Predictions;
 use crate::compare::DiffReport;
 use crate::linter::review::Review;
 use crate::linter::suppress::baseline::{Baseline, InvalidBaseline};
-use crate::linter::{Linter, whole};
+use crate::linter::{Detail, Linter, whole};
 use crate::report::gate::Gate;
 
 impl Linter {
@@ -26,7 +26,13 @@ impl Linter {
     /// [`Safety::Manual`](crate::Safety::Manual). That work is limited unless [`Config::drill`](crate::Config::drill) is set; see
     /// [`ReportedFinding::is_fix_unverified`](crate::ReportedFinding::is_fix_unverified).
     pub fn review(&self, sources: &[SourceFile]) -> Review {
-        run(sources, None, self).review
+        self.review_with_detail(sources, Detail::All)
+    }
+
+    /// Like [`review`](Self::review), but skips the trials whose results the caller does not show. This exists for cib-gen.
+    #[doc(hidden)]
+    pub fn review_with_detail(&self, sources: &[SourceFile], detail: Detail) -> Review {
+        run(sources, None, self, detail).review
     }
 }
 
@@ -65,7 +71,7 @@ impl ReviewedChange {
         linter: &Linter,
     ) -> Result<Self, InvalidBaseline> {
         let baseline = Baseline::read_for(old, new, linter)?;
-        Ok(run(new, Some(baseline), linter))
+        Ok(run(new, Some(baseline), linter, Detail::All))
     }
 
     /// Returns what applying the change does. Unlike `cib-lint diff`, it corrects the outages with the status of the new
@@ -75,16 +81,22 @@ impl ReviewedChange {
     }
 }
 
-fn run(sources: &[SourceFile], baseline: Option<Baseline>, linter: &Linter) -> ReviewedChange {
+fn run(
+    sources: &[SourceFile],
+    baseline: Option<Baseline>,
+    linter: &Linter,
+    detail: Detail,
+) -> ReviewedChange {
     let scopes = [Scope {
         linter,
+        detail,
         settings: None,
         gate: Gate::default(),
     }];
     let linted = whole::joined(sources, linter.config());
     let jobs = [Job {
         scope: 0,
-        sources: &linted,
+        files: linted.to_vec(),
     }];
 
     let mut run = Run::lint(&scopes, &jobs, Vec::new(), InTurn);

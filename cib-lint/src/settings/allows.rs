@@ -1,25 +1,18 @@
 //! The `[[allow]]` tables of a settings file.
 
+use cib_model::internal::StableSort as _;
 use cib_model::value::DateTime;
-use serde::Deserialize;
 use toml::value::Datetime;
 use toml::{Spanned, Value};
 
+use super::error::{SettingsError, span};
 use super::files::SettingsFile;
-use super::{SettingsError, pattern, selector, span};
+use super::keys::AllowTable;
+use super::values::{pattern, selector};
 use crate::linter::Config;
 use crate::linter::allow::{Allow, Expiry};
 use crate::linter::checks::Check;
 use crate::linter::selector::{OWN, RuleSelector};
-
-#[derive(Debug, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(super) struct AllowTable {
-    rule: Spanned<String>,
-    subject: Option<Spanned<String>>,
-    reason: Spanned<String>,
-    expires: Option<Spanned<Value>>,
-}
 
 impl SettingsFile {
     /// Validates all entries, so that one run names every reason that is missing after `init`.
@@ -30,18 +23,19 @@ impl SettingsFile {
     ) -> Result<(), SettingsError> {
         let mut errors = Vec::new();
         for table in &self.keys.allow {
-            let allow = self.allow(table, &config.checks).map(|allow| Allow {
-                // Only an entry with a place is reported as unused, and another cluster may need an inherited one.
-                place: allow.place.filter(|_| !is_inherited),
-                ..allow
-            });
-            let expiry = table.expires.as_ref().map(|date| self.expiry(date));
-            match (allow, expiry) {
-                (Ok(allow), None) => config.allows.push(allow),
-                (Ok(allow), Some(Ok(expiry))) => config.expiring_allows.push((allow, expiry)),
-                (Err(error), _) | (_, Some(Err(error))) => errors.push(error),
+            match self.allow(table, &config.checks) {
+                Ok(allow) => config.allows.push(Allow {
+                    // Only an entry with a place is reported as unused, and another cluster may need an inherited one.
+                    place: allow.place.filter(|_| !is_inherited),
+                    ..allow
+                }),
+                Err(error) => errors.push(error),
             }
         }
+        // If two entries cover a finding, the permanent one gives the reason.
+        config
+            .allows
+            .stable_sort_by_key(|allow| allow.expires.is_some());
 
         if errors.len() > 1 {
             let lines: Vec<_> = errors.into_iter().map(|error| error.0).collect();
@@ -78,6 +72,11 @@ impl SettingsFile {
             rule,
             subject,
             reason: reason.to_owned(),
+            expires: table
+                .expires
+                .as_ref()
+                .map(|date| self.expiry(date))
+                .transpose()?,
             place: Some(span(&table.rule.span())),
         })
     }

@@ -17,8 +17,9 @@ use requirements::SECTIONS;
 use toml::de::{DeTable, DeValue};
 use toml::{Spanned, Table, Value};
 
+use super::error::{SettingsError, invalid_setting, span, toml_error};
 use super::files::{SettingsFile, is_same_file, read_source};
-use super::{SettingsError, invalid_setting, severity, toml_error};
+use super::values::severity;
 use crate::linter::checks::selection::{FAMILIES, Selection};
 use crate::linter::checks::setting::Section;
 use crate::linter::checks::{Check, Requirement};
@@ -172,7 +173,7 @@ impl Standard {
         let level = table
             .get("severity")
             .map(|it| severity(it.text()?).map_err(|error| it.mistake(error)));
-        let line = source.position(super::span(&table.span()).start()).line;
+        let line = source.position(span(&table.span()).start()).line;
         let why = format!(
             "This is your own check, from line {line} of `{}`. {}",
             plain(source.name()),

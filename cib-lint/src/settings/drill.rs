@@ -1,25 +1,9 @@
 //! The `[drill]` table of the settings file.
 
-use serde::Deserialize;
-use toml::Spanned;
-
+use super::error::SettingsError;
 use super::files::SettingsFile;
-use super::{SettingsError, pattern};
+use super::values::pattern;
 use crate::drill::known_case::KnownCase;
-
-#[derive(Debug, Default, Deserialize)]
-#[serde(deny_unknown_fields, default)]
-pub(super) struct DrillTable {
-    allow: Vec<AllowTable>,
-}
-
-#[derive(Debug, Deserialize)]
-#[serde(deny_unknown_fields)]
-struct AllowTable {
-    event: Spanned<String>,
-    subject: Spanned<String>,
-    reason: Spanned<String>,
-}
 
 impl SettingsFile {
     /// Validates the `[[drill.allow]]` entries.

@@ -5,10 +5,10 @@ use std::path::{Path, PathBuf};
 
 use cib_model::SourceFile;
 use cib_model::input::SourceError;
-use toml::Value;
+use toml::{Spanned, Value};
 
-use super::keys::Keys;
-use super::{ChainedFile, SettingsError, toml_error};
+use super::error::{SettingsError, invalid_setting, toml_error};
+use super::keys::{Keys, Text};
 use crate::text::sanitize::plain;
 
 /// One settings file, whose values are not validated yet.
@@ -16,6 +16,20 @@ pub(super) struct SettingsFile {
     pub(super) path: PathBuf,
     pub(super) source: SourceFile,
     pub(super) keys: Keys,
+}
+
+/// A settings file that applies, with what it says about the files above it.
+#[derive(Debug)]
+#[cfg_attr(
+    not(feature = "cli"),
+    expect(dead_code, reason = "only the command searches folders")
+)]
+pub(crate) struct ChainedFile {
+    pub(crate) path: PathBuf,
+    /// Whether `extend` names a file. `None` if it is missing.
+    pub(crate) extends: Option<bool>,
+    /// The files that `skip` names.
+    pub(crate) skipped: Vec<PathBuf>,
 }
 
 impl SettingsFile {
@@ -87,6 +101,41 @@ impl SettingsFile {
             let source = read_source(&path).map_err(|error| file.invalid(extend, &error.0))?;
             bases.push(Self::parse(&path, source)?);
         }
+    }
+
+    /// Replaces a setting if this file has its key.
+    pub(super) fn replace<T>(
+        &self,
+        setting: &mut Option<T>,
+        text: Option<&Text>,
+        read: fn(&str) -> Result<T, String>,
+    ) -> Result<(), SettingsError> {
+        if let Some(text) = text {
+            *setting = Some(self.value(text, read)?);
+        }
+        Ok(())
+    }
+
+    pub(super) fn list<T>(
+        &self,
+        texts: &[Text],
+        read: impl Fn(&str) -> Result<T, String>,
+    ) -> Result<Vec<T>, SettingsError> {
+        texts.iter().map(|text| self.value(text, &read)).collect()
+    }
+
+    /// Parses a setting with `read`, and adds its location to any error.
+    pub(super) fn value<T>(
+        &self,
+        text: &Text,
+        read: impl FnOnce(&str) -> Result<T, String>,
+    ) -> Result<T, SettingsError> {
+        read(text.get_ref()).map_err(|message| self.invalid(text, &message))
+    }
+
+    /// Returns an error that points at a value of this file.
+    pub(super) fn invalid<T>(&self, value: &Spanned<T>, message: &str) -> SettingsError {
+        invalid_setting(&self.source, &value.span(), message)
     }
 }
 

@@ -5,7 +5,6 @@ use cib_rules::internal::severities;
 use cib_rules::{Rule, Severity};
 
 use super::Settings;
-use crate::linter::allow::{Allow, Expiry};
 use crate::linter::selector::RuleSelection;
 use crate::text::phrases::count;
 
@@ -80,10 +79,6 @@ impl Settings {
     fn hash_of(&self, rule: &Rule) -> Option<u64> {
         let mut checks = self.config.checks.iter().zip(&self.check_hashes);
         Some(*checks.find(|(check, _)| check.rule.id == rule.id)?.1)
-    }
-
-    fn allows(&self) -> impl Iterator<Item = (&Allow, Option<Expiry>)> {
-        self.config.allows_with_last_days()
     }
 }
 
@@ -162,14 +157,12 @@ fn known_cases(settings: &Settings) -> Vec<String> {
 /// Describes the allows that are new, or that last longer.
 fn new_allows(old: &Settings, new: &Settings) -> Vec<String> {
     let mut described = Vec::new();
-    for (allow, expiry) in new.allows() {
-        let is_same = |(known, _): &(&Allow, _)| {
-            known.rule.id == allow.rule.id && known.subject == allow.subject
-        };
-        let before: Vec<_> = old
-            .allows()
-            .filter(is_same)
-            .map(|(_, expiry)| expiry)
+    for allow in &new.config.allows {
+        let expiry = allow.expires;
+        let known = old.config.allows.iter();
+        let before: Vec<_> = known
+            .filter(|known| known.rule.id == allow.rule.id && known.subject == allow.subject)
+            .map(|known| known.expires)
             .collect();
         if before
             .iter()

@@ -279,16 +279,16 @@ fn row<'c>(
             Some(it) => it.agent_name(),
             None => "container".to_owned(),
         },
-        value: primitive.map_or_default(|it| identifying_value(cluster, it)),
+        value: primitive.map_or_default(|it| identifying_value(it)),
         state: state.join(", "),
         condition,
         is_down: is_down || lacks_promotion || !doubtful.is_empty(),
     }
 }
 
-fn identifying_value<'c>(cluster: &Cluster<'c>, primitive: &ResolvedPrimitive<'c>) -> String {
+fn identifying_value(primitive: &ResolvedPrimitive<'_>) -> String {
     let values = IDENTIFYING.iter().filter_map(|name| {
-        let setting = cluster.parameter(primitive, name)?;
+        let setting = primitive.parameter(name)?;
         let value = setting.value.as_str();
         let prefix = match *name {
             "port" => "port ",

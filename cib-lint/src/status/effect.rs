@@ -10,7 +10,7 @@ use super::diagnosis::Diagnosis;
 use super::forecast::Forecast;
 use super::snapshot::Snapshot;
 use crate::linter::Config;
-use crate::linter::analysis::AnalysedCib;
+use crate::linter::analysis::OwnedCluster;
 
 /// Describes the actions that the edits add to the forecast. `root` is the problem that they are meant to solve.
 ///
@@ -22,7 +22,7 @@ pub(super) fn simulate(
     edits: &[Edit],
     root: &Diagnosis<'_>,
 ) -> Option<String> {
-    let copy = AnalysedCib::edited(snapshot.cluster, config, edits)?;
+    let copy = OwnedCluster::edited(snapshot.cluster, config, edits)?;
     describe(snapshot, before, copy.cluster(), root)
 }
 

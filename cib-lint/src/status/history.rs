@@ -5,7 +5,7 @@
 //! | `series` | sorts the files, and follows one side of a split |
 //! | `moment`, `reaction` | read one input, and run the scheduler on it |
 //! | `step` | compares two: `events`, `actions`, `fencing` and `changes`, unless there is a `gap` |
-//! | `fencing`, `membership`, `results` | add what only the logs and the fencer have recorded |
+//! | `fencing_records`, `membership`, `results` | add what only the logs and the fencer have recorded |
 //! | `timeline`, `picture` | follow each service over time |
 //! | `grouping`, `filter` | group the events by trigger, and select the groups to show |
 //! | `incident`, `summary`, `findings` | describe each group |
@@ -18,6 +18,7 @@ pub(super) mod event;
 mod events;
 mod evidence;
 mod fencing;
+mod fencing_records;
 mod filter;
 mod findings;
 mod gap;
@@ -95,7 +96,7 @@ impl StatusReport {
             let (mut logs, notes) = scanner.finish();
             logs.collect_attempts(options.fencing_history.as_ref());
             report.not_checked = [series.unread.clone(), notes].concat();
-            fencing::reconcile(&mut steps, &logs);
+            fencing_records::reconcile(&mut steps, &logs);
             membership::judge_sides(&mut steps);
             membership::add_logged_losses(&mut steps, &logs, &members(cluster));
             results::confirm(&mut steps, &logs);

@@ -139,9 +139,8 @@ impl<'v> Snapshot<'v> {
             let primitive = cluster
                 .resource(failure.resource)
                 .and_then(|it| cluster.resolved(it));
-            let parameters = primitive.map(|it| cluster.parameters_given_to(it));
-            if failure.exit_reason.is_some() && parameters.iter().flatten().any(Setting::is_hidden)
-            {
+            let parameters = primitive.map_or_default(ResolvedPrimitive::parameters);
+            if failure.exit_reason.is_some() && parameters.iter().any(Setting::is_hidden) {
                 failure.exit_reason = Some(WITHHELD.to_owned());
             }
         }

@@ -23,11 +23,12 @@ mod verdicts;
 use std::fs;
 use std::path::Path;
 
+use cib_tests::text::Assertions as _;
 use serde_json::Value;
 
 use crate::input::encodings::gzip;
 use crate::support::sample::{healthy, tar, unfenced, with_other_nodes, zip};
-use crate::support::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 /// Creates a sandbox with the saved configurations and their reports from earlier builds.
 fn sandbox_with_saved_reports() -> Sandbox {
@@ -59,7 +60,7 @@ fn reword_messages(sandbox: &Sandbox, name: &str) {
 }
 
 /// Lints against a baseline, selecting only the rules that occur in it, because later releases may add rules.
-fn lint_with_baseline(sandbox: &Sandbox, baseline: &str, paths: &[&str]) -> RunResult {
+fn lint_with_baseline(sandbox: &Sandbox, baseline: &str, paths: &[&str]) -> RunOutput {
     let report: Value = serde_json::from_str(&sandbox.read(baseline)).unwrap();
     let findings = report["findings"].as_array().unwrap().iter();
     let rules: Vec<_> = findings.map(|it| it["rule"].as_str().unwrap()).collect();
@@ -123,11 +124,7 @@ fn old_report_matches_findings_per_cluster() {
     sandbox.write("prod/cib.xml", sandbox.read("lab/cib.xml"));
     for paths in [&["prod"][..], &["prod", "lab"]] {
         let result = lint_with_baseline(&sandbox, "two-clusters.json", paths);
-        assert!(
-            result.stdout.starts_with("prod/cib.xml:5:"),
-            "{}",
-            result.stdout
-        );
+        result.stdout.assert_starts("prod/cib.xml:5:");
         assert_eq!(result.stdout.lines().count(), 1, "{}", result.stdout);
     }
 }
@@ -174,11 +171,7 @@ fn different_missing_parameter_is_a_new_finding() {
     sandbox.run(&["cib.xml", "--output", "json:known.json"]);
     sandbox.write("cib.xml", cib("directory"));
     let result = sandbox.run(&["cib.xml", "--baseline", "known.json"]);
-    assert!(
-        result.stdout.contains("[parameter-missing]"),
-        "{}",
-        result.stdout
-    );
+    result.assert_stdout_has("[parameter-missing]");
 }
 
 #[test]
@@ -223,13 +216,7 @@ fn ignores_baseline_with_different_nodes() {
     sandbox.write("cib.xml", with_other_nodes(&unfenced()));
     let result = sandbox.run(&["cib.xml", "--baseline", "known.json"]);
     assert_eq!(result.code, 1);
-    assert!(
-        result
-            .stderr
-            .contains("does not have the cluster of cib.xml"),
-        "{}",
-        result.stderr
-    );
+    result.assert_stderr_has("does not have the cluster of cib.xml");
 }
 
 #[test]
@@ -277,11 +264,7 @@ fn fingerprint_does_not_depend_on_a_secret() {
         let text =
             format!("primitive f stonith:fence_ipmilan params ip=192.0.2.1 passwd={password}\n");
         let result = Sandbox::new(&[]).feed(&["-", "--format", "json"], text.as_bytes());
-        assert!(
-            result.stdout.contains("password-in-clear"),
-            "{}",
-            result.stdout
-        );
+        result.assert_stdout_has("password-in-clear");
         let lines = result
             .stdout
             .lines()
@@ -298,10 +281,6 @@ fn endless_baseline_and_settings_are_refused() {
     for option in ["--baseline", "--config"] {
         let result = sandbox.run(&["cib.xml", option, "/dev/zero"]);
         assert_eq!(result.code, 2);
-        assert!(
-            result.stderr.contains("is a binary file"),
-            "{}",
-            result.stderr
-        );
+        result.assert_stderr_has("is a binary file");
     }
 }

@@ -8,7 +8,9 @@ use std::process::Command;
 
 use saphyr::{LoadableYamlNode as _, Yaml};
 
-use crate::support::sandbox::{RunResult, Sandbox};
+use cib_tests::text::Assertions as _;
+
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 const README: &str = include_str!("../../../README.md");
 const PAGE: &str = include_str!("../../../docs/cib-lint/ci.md");
@@ -50,7 +52,7 @@ fn component_job(files: &str, baseline: &str) -> Yaml<'static> {
             default,
         );
     }
-    assert!(!job.contains("$[["), "{job}");
+    job.assert_lacks("$[[");
     Yaml::load_from_str(&job).unwrap().remove(0)
 }
 
@@ -100,7 +102,7 @@ impl Runner {
         command.env("RUNNER_TEMP", self.0.path("bin"));
         command.env("GITHUB_OUTPUT", self.0.path("bin/output"));
         command.env("GITHUB_STEP_SUMMARY", self.0.path("bin/summary"));
-        let result: RunResult = command.output().unwrap().into();
+        let result: RunOutput = command.output().unwrap().into();
         (result.code == 0, result.stdout)
     }
 
@@ -175,10 +177,7 @@ fn faulty_configuration_fails_job_and_uploads_report() {
     assert_eq!(permissions["security-events"].as_str(), Some("write"));
     let (succeeds, uploaded, log) = run_gitlab_job(&gitlab["cib-lint"], FAULTY);
     assert_eq!((succeeds, uploaded), (false, Some(4)));
-    assert!(
-        log.contains("cib.xml:27:69: error[reset-method-reboot] "),
-        "{log}"
-    );
+    log.assert_has("cib.xml:27:69: error[reset-method-reboot] ");
     let (succeeds, uploaded, _) = run_gitlab_job(&security["cib-lint-security"], FAULTY);
     assert_eq!((succeeds, uploaded), (true, Some(3)));
 }
@@ -194,7 +193,7 @@ fn clean_configuration_passes_with_only_a_notice() {
     );
     let (succeeds, uploaded, log) = run_gitlab_job(&gitlab["cib-lint"], CLEAN);
     assert_eq!((succeeds, uploaded), (true, Some(1)));
-    assert!(log.starts_with("### cib-lint: No errors"), "{log}");
+    log.assert_starts("### cib-lint: No errors");
     let result = run_gitlab_job(&security["cib-lint-security"], CLEAN);
     assert_eq!(result, (true, Some(0), String::new()));
 }
@@ -240,12 +239,10 @@ fn github_action_annotates_and_fails() {
             (*succeeds, log.matches(" file=cib.xml,line=").count()),
             (is_fine, annotations)
         );
-        assert!(
-            runner
-                .0
-                .read("asked")
-                .starts_with("install --locked --path ")
-        );
+        runner
+            .0
+            .read("asked")
+            .assert_starts("install --locked --path ");
     }
 }
 
@@ -254,7 +251,7 @@ fn weekly_workflow_runs_every_slow_step() {
     let mut script = include_str!("../../../.ci/full").lines();
     let steps = script.find_map(|line| line.strip_prefix("steps=(")?.strip_suffix(')'));
     let matrix = format!("step: [{}]", steps.unwrap().replace(' ', ", "));
-    assert!(include_str!("../../../.github/workflows/weekly.yml").contains(&matrix));
+    include_str!("../../../.github/workflows/weekly.yml").assert_has(&matrix);
 }
 
 #[test]
@@ -303,12 +300,13 @@ fn report_from_a_subfolder_equals_that_from_the_root() {
         let mut command = sandbox.command(args);
         command.current_dir(sandbox.path(folder));
         command.envs(job.map(|(name, folder)| (name, sandbox.path(folder))));
-        RunResult::from(command.output().unwrap()).stdout
+        RunOutput::from(command.output().unwrap()).stdout
     };
     let compare = |job| {
         for format in CODE_HOST_FORMATS {
             let from_root = run("repo", job, &["--format", format, "web/cib.xml"]);
-            assert!(from_root.contains("web/cib.xml") && !from_root.contains("repo/"));
+            from_root.assert_has("web/cib.xml");
+            from_root.assert_lacks("repo/");
             for (folder, path) in [
                 ("repo/web", "cib.xml"),
                 ("repo/web", "."),
@@ -341,11 +339,9 @@ fn other_formats_and_standard_input_keep_their_names() {
         let mut command = sandbox.command(&["--format", format, path]);
         command.current_dir(sandbox.path("web"));
         command.stdin(fs::File::open(sandbox.path("web/cib.xml")).unwrap());
-        let report = RunResult::from(command.output().unwrap()).stdout;
-        assert!(
-            report.contains(name) && !report.contains("web/"),
-            "{report}"
-        );
+        let report = RunOutput::from(command.output().unwrap()).stdout;
+        report.assert_has(name);
+        report.assert_lacks("web/");
     }
 }
 
@@ -360,7 +356,10 @@ fn sarif_and_checkstyle_messages_have_the_help() {
     assert!(!results.is_empty());
     for result in results {
         let help = result["properties"]["help"].as_str().unwrap();
-        assert!(result["message"]["text"].as_str().unwrap().ends_with(help));
+        result["message"]["text"]
+            .as_str()
+            .unwrap()
+            .assert_ends(help);
         let help = help.replace('"', "&quot;");
         assert!(checkstyle.contains(&format!("(help: {help})")), "{help}");
     }

@@ -4,8 +4,10 @@ mod drill;
 mod reasons;
 mod status;
 
+use cib_tests::text::Assertions as _;
+
 use crate::support::running_cib::running;
-use crate::support::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 const APP: &str = "\
 primitive fs Filesystem params device=/dev/sdb directory=/srv fstype=xfs op monitor interval=20s
@@ -35,12 +37,12 @@ fn serving(more: &str, n2: &str) -> String {
 
 /// Makes `n2` leave the cluster. It is unclean if it is still `expected` as a `member`, and offline if as `down`.
 fn without_n2(cib: &str, expected: &str) -> String {
-    assert!(cib.contains(MEMBER));
+    cib.assert_has(MEMBER);
     let gone =
         format!(r#"uname="n2" in_ccm="false" crmd="offline" join="down" expected="{expected}""#);
     cib.replace(MEMBER, &gone)
 }
 
-fn run(cib: &str, arguments: &[&str]) -> RunResult {
+fn run(cib: &str, arguments: &[&str]) -> RunOutput {
     Sandbox::new(&[("cib.xml", cib.as_bytes())]).run(&[arguments, &["cib.xml"]].concat())
 }

@@ -13,6 +13,7 @@ mod verdict;
 
 use std::fmt::Write as _;
 
+use cib_tests::text::Assertions as _;
 use serde_json::Value;
 
 use crate::support::sandbox::Sandbox;
@@ -115,11 +116,11 @@ fn missing_input_is_not_checked() {
         results(&sandbox, &["cib.crm"]),
         "passed passed passed not-checked"
     );
-    assert!(!results(&sandbox, &["corosync.conf"]).contains("passed"));
+    results(&sandbox, &["corosync.conf"]).assert_lacks("passed");
     sandbox.write("cut.xml", "<resources><primitive");
-    assert!(!results(&sandbox, &["cut.xml"]).contains("passed"));
+    results(&sandbox, &["cut.xml"]).assert_lacks("passed");
     sandbox.write("typo.crm", format!("{HEALTHY}primitve x Dummy\n"));
-    assert!(!results(&sandbox, &["typo.crm", "corosync.conf"]).contains("passed"));
+    results(&sandbox, &["typo.crm", "corosync.conf"]).assert_lacks("passed");
 }
 
 #[test]
@@ -151,12 +152,7 @@ fn hidden_finding_still_fails_its_check() {
 fn all_clear_says_if_fencing_was_not_checked() {
     let sandbox = Sandbox::new(&[("part.xml", b"<constraints/>")]);
     let text = sandbox.run(&["--format", "text", "part.xml"]).stdout;
-    assert!(
-        text.ends_with(
-            "No errors or warnings in part.xml, but none of the four checks was made.\n"
-        ),
-        "{text}"
-    );
+    text.assert_ends("No errors or warnings in part.xml, but none of the four checks was made.\n");
 }
 
 #[test]
@@ -164,12 +160,13 @@ fn formats_for_people_list_what_passed() {
     let sandbox = cluster(HEALTHY);
     for format in ["text", "markdown", "html"] {
         let text = sandbox.run(&["--format", format, "cib.crm"]).stdout;
-        assert!(text.contains("both nodes can be fenced"), "{text}");
-        assert!(text.contains("add corosync.conf"), "{text}");
+        text.assert_has("both nodes can be fenced");
+        text.assert_has("add corosync.conf");
     }
     let page = sandbox.run(&["--format", "html", "cib.crm"]).stdout;
     let (_, areas) = page.split_once("Rules without findings").unwrap();
-    assert!(areas.contains(">location<") && !areas.contains(">corosync<"));
+    areas.assert_has(">location<");
+    areas.assert_lacks(">corosync<");
 }
 
 #[test]
@@ -179,7 +176,8 @@ fn concise_format_has_one_line_for_each_note() {
     ));
     let notes = sandbox.run(&["--format=concise", "cib.crm"]).stderr;
     assert_eq!(notes.lines().count(), 2, "{notes}");
-    assert!(notes.contains("ocf:ours:app") && notes.contains("corosync.conf"));
+    notes.assert_has("ocf:ours:app");
+    notes.assert_has("corosync.conf");
     assert_eq!(
         cluster(HEALTHY)
             .run(&["--format=concise", "cib.crm", "corosync.conf"])
@@ -198,7 +196,7 @@ fn strict_fails_on_undecided_core_check() {
     );
     let run = sandbox.run(&["--strict", "--quiet", "--exit-zero", "cib.crm"]);
     assert_eq!(run.code, 2);
-    assert!(run.stderr.contains("add corosync.conf"));
+    run.assert_stderr_has("add corosync.conf");
     sandbox.write("cib-lint.toml", "strict = true\n");
     assert_eq!(sandbox.run(&["cib.crm"]).code, 2);
 }
@@ -253,11 +251,8 @@ colocation with-replica inf: report pgs:Unpromoted
     let skipped = json(&sandbox, &["cib.crm"])["not_checked"].clone();
     assert_eq!(values(&skipped, "help"), ["end the loop, and check again"]);
     let message = skipped[0]["message"].as_str().unwrap();
-    assert!(
-        message.contains("`stop-order-restarts-resource`"),
-        "{message}"
-    );
-    assert!(!message.contains("`cluster-never-settles`"), "{message}");
+    message.assert_has("`stop-order-restarts-resource`");
+    message.assert_lacks("`cluster-never-settles`");
 }
 
 #[test]
@@ -287,8 +282,9 @@ fn correction_that_hides_a_finding_is_no_cause() {
     let banned = "location no-a vip -inf: a.example.com\nlocation no-b vip -inf: b.example.com\n";
     let text = HEALTHY.replace("interval=10s", "interval=10s meta target_role=Stopped") + banned;
     let report = cluster(&text).run(&["cib.crm"]).stdout;
-    assert!(report.contains("resource-without-node") && report.contains("target_role"));
-    assert!(!report.contains("follows from"), "{report}");
+    report.assert_has("resource-without-node");
+    report.assert_has("target_role");
+    report.assert_lacks("follows from");
 }
 
 #[test]
@@ -298,12 +294,7 @@ fn fencing_names_a_broken_chain_of_timeouts() {
     );
     sandbox.write("dump.txt", "==Dumping header on disk /dev/mapper/sbd\nTimeout (watchdog) : 60\nTimeout (msgwait)  : 120\n==Header on disk /dev/mapper/sbd is dumped\n");
     let text = sandbox.run(&["fencing", "cib.crm", "dump.txt"]).stdout;
-    assert!(
-        text.ends_with(
-            "2 of 2 nodes CANNOT BE FENCED (a and b); the chain of timeouts is broken\n"
-        ),
-        "{text}"
-    );
+    text.assert_ends("2 of 2 nodes CANNOT BE FENCED (a and b); the chain of timeouts is broken\n");
 }
 
 #[test]
@@ -324,11 +315,7 @@ fn cause_has_one_severity_unless_the_user_sets_it() {
     sandbox.write("cib.crm", HEALTHY.replace("b.example.com:vm-b", "b:vm-b"));
     let report = |format| sandbox.run(&["--format", format, "cib.crm"]).stdout;
     for format in ["text", "concise"] {
-        assert!(
-            report(format).contains("error[fence-target-unknown]"),
-            "{}",
-            report(format)
-        );
+        report(format).assert_has("error[fence-target-unknown]");
     }
     let json: Value = serde_json::from_str(&report("json")).unwrap();
     let mut findings = json["findings"].as_array().unwrap().iter();
@@ -346,11 +333,8 @@ fn cause_has_one_severity_unless_the_user_sets_it() {
     );
     for format in ["text", "concise"] {
         let text = report(format);
-        assert!(
-            text.contains("warning[fence-target-unknown]")
-                && text.contains("error[node-without-fencing]"),
-            "{text}"
-        );
+        text.assert_has("warning[fence-target-unknown]");
+        text.assert_has("error[node-without-fencing]");
     }
 }
 
@@ -364,8 +348,8 @@ fn accepted_risk_is_listed_and_its_check_still_fails() {
     sandbox.write("cib-lint.toml", "[[allow]]\nrule = \"no-quorum-ignored\"\nsubject = \"*\"\nreason = \"only a laboratory\"\n");
     for format in ["text", "markdown", "html"] {
         let text = sandbox.run(&["--format", format, "cib.crm"]).stdout;
-        assert!(text.contains("but the quorum check failed"), "{text}");
-        assert!(text.contains("(accepted: no-quorum-ignored)"), "{text}");
+        text.assert_has("but the quorum check failed");
+        text.assert_has("(accepted: no-quorum-ignored)");
         assert_eq!(text.contains("only a laboratory"), format != "text");
     }
 }

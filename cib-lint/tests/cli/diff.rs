@@ -15,9 +15,10 @@ mod wording;
 use std::os::unix::fs::PermissionsExt as _;
 use std::process::Command;
 
+use cib_tests::text::Assertions as _;
 use serde_json::{Value, json};
 
-use crate::support::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 const OLD: &str = "\
 node 1: pg1
@@ -37,13 +38,13 @@ property cib-bootstrap-options: stonith-enabled=true
 rsc_defaults resource-stickiness=100
 ";
 
-fn run(old: &str, new: &str, options: &[&str]) -> RunResult {
+fn run(old: &str, new: &str, options: &[&str]) -> RunOutput {
     let sandbox = Sandbox::new(&[("old.crm", old.as_bytes()), ("new.crm", new.as_bytes())]);
     sandbox.run(&[&["diff"], options, &["old.crm", "new.crm"]].concat())
 }
 
 fn edited(from: &str, to: &str) -> String {
-    assert!(OLD.contains(from), "{from}");
+    OLD.assert_has(from);
     OLD.replace(from, to)
 }
 
@@ -141,7 +142,7 @@ fn ban_moves_resources_and_removes_failover() {
     assert_eq!(run(OLD, &new, &["--fail-on", "regression"]).code, 1);
     assert_eq!(run(OLD, &new, &["--fail-on", "never"]).code, 0);
     assert_eq!(run(&new, OLD, &[]).code, 0);
-    assert!(run(&new, OLD, &[]).stdout.contains("Better than before"));
+    run(&new, OLD, &[]).assert_stdout_has("Better than before");
 }
 
 #[test]
@@ -228,11 +229,8 @@ fn changed_secret_is_reported_without_values() {
     let new = edited("first-s3cret", "second-s3cret");
     for format in ["text", "markdown", "json"] {
         let result = run(OLD, &new, &["--format", format]);
-        assert!(
-            result.stdout.contains("password") && !result.stdout.contains("s3cret"),
-            "{}",
-            result.stdout
-        );
+        result.assert_stdout_has("password");
+        result.assert_stdout_lacks("s3cret");
     }
     assert_eq!(actions(&report(OLD, &new)), ["restart fence1 pg2 pg2"]);
 }
@@ -253,12 +251,10 @@ fn unknown_agent_restarts_and_says_so() {
         |agent: &str, value: &str| format!("{OLD}primitive app {agent} params fake={value}\n");
     let unknown = report(&with("ocf:acme:app", "1"), &with("ocf:acme:app", "2"));
     assert_eq!(fields(&unknown["actions"], &["action"]), ["restart"]);
-    assert!(
-        unknown["notes"][0]
-            .as_str()
-            .unwrap()
-            .contains("ocf:acme:app")
-    );
+    unknown["notes"][0]
+        .as_str()
+        .unwrap()
+        .assert_has("ocf:acme:app");
     let known = report(
         &with("ocf:pacemaker:Dummy", "1"),
         &with("ocf:pacemaker:Dummy", "2"),
@@ -275,11 +271,7 @@ fn unknown_actions_are_no_pass() {
     let new = edited("db 10: pg1", "db rule 10: #is_dc eq true");
     let result = run(OLD, &new, &[]);
     assert_eq!(result.code, 1);
-    assert!(
-        result.stdout.contains("not known, because"),
-        "{}",
-        result.stdout
-    );
+    result.assert_stdout_has("not known, because");
     assert_eq!(report(OLD, &new)["known"], false);
     assert_eq!(run(OLD, &new, &["--fail-on", "disruption"]).code, 1);
 }
@@ -293,7 +285,7 @@ fn refuses_fragments_and_unreadable_lines() {
     ] {
         let result = run(OLD, new, &[]);
         assert_eq!((result.code, result.stdout.as_str()), (2, ""));
-        assert!(result.stderr.contains(message), "{}", result.stderr);
+        result.assert_stderr_has(message);
     }
     assert_eq!(run(fragment, OLD, &[]).code, 2);
 }
@@ -329,12 +321,9 @@ fn reads_git_revision() {
             && git("commit -m first").unwrap().status.success()
     );
     sandbox.write("cib.crm", edited("noatime", "ro"));
-    assert!(
-        sandbox
-            .run(&["diff", "HEAD:cib.crm", "cib.crm"])
-            .stdout
-            .contains("restart  fs")
-    );
+    sandbox
+        .run(&["diff", "HEAD:cib.crm", "cib.crm"])
+        .assert_stdout_has("restart  fs");
     let quorum = |two_node| {
         format!(
             "totem {{\n version: 2\n}}\nquorum {{\n provider: corosync_votequorum\n two_node: {two_node}\n}}\n"
@@ -359,11 +348,8 @@ fn reads_git_revision() {
         folder.stderr
     );
     let missing = sandbox.run(&["diff", "HEAD~1:cib.crm", "cib.crm"]);
-    assert!(
-        missing.code == 2 && missing.stderr.contains("git has no such revision"),
-        "{}",
-        missing.stderr
-    );
+    assert_eq!(missing.code, 2, "{}", missing.stderr);
+    missing.assert_stderr_has("git has no such revision");
 }
 
 #[test]
@@ -383,7 +369,7 @@ fn live_compares_with_cibadmin() {
         .env("PATH", sandbox.path(""))
         .output()
         .unwrap();
-    assert!(RunResult::from(output).stdout.contains("restart  fs"));
+    RunOutput::from(output).assert_stdout_has("restart  fs");
     assert_eq!(sandbox.run(&["diff", "new.crm"]).code, 2);
 }
 
@@ -432,11 +418,8 @@ fn invalid_xml_without_changed_object_is_no_pass() {
         old.replace("</resources>", repeated),
     ] {
         let result = run(old, &new, &[]);
-        assert!(
-            result.code == 1 && result.stdout.contains("new error"),
-            "{}",
-            result.stdout
-        );
+        assert_eq!(result.code, 1, "{}", result.stdout);
+        result.assert_stdout_has("new error");
     }
     assert_eq!(run(old, old, &[]).stdout, "No changes.\n");
 }
@@ -445,8 +428,6 @@ fn invalid_xml_without_changed_object_is_no_pass() {
 fn long_values_show_where_they_differ() {
     let with_last = |option| edited("noatime", &format!("{}{option}", "noatime,".repeat(80)));
     let result = run(&with_last("nosuid"), &with_last("nodev"), &[]);
-    assert!(
-        result.stdout.contains("nosuid\" ->") && result.stdout.contains("nodev\""),
-        "{result:?}"
-    );
+    result.assert_stdout_has("nosuid\" ->");
+    result.assert_stdout_has("nodev\"");
 }

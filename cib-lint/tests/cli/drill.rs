@@ -17,6 +17,7 @@ use std::process::{Command, Output, Stdio};
 use cib_lint::drill::DrillReport;
 use cib_lint::{Config, Project, drill};
 use cib_model::SourceFile;
+use cib_tests::text::Assertions as _;
 use serde_json::Value;
 
 use crate::support::sandbox::Sandbox;
@@ -232,16 +233,12 @@ fn service_running_nowhere_exits_1() {
     };
     let output = run_drill_on(&cluster(service, &(ban("n1") + &ban("n2"))), &[]);
     assert_eq!(output.status.code(), Some(1));
-    assert!(stdout(&output).contains("DOWN  a\n"), "{}", stdout(&output));
+    stdout(&output).assert_has("DOWN  a\n");
     let one = cluster(service, &ban("n2"));
     assert_eq!(run_drill_on(&one, &[]).status.code(), Some(0));
     let event = run_drill_on(&one, &["--event", "n1 fails"]);
     assert_eq!(event.status.code(), Some(1), "{}", stdout(&event));
-    assert!(
-        stdout(&event).contains("a STAYS DOWN"),
-        "{}",
-        stdout(&event)
-    );
+    stdout(&event).assert_has("a STAYS DOWN");
 }
 
 #[test]
@@ -350,12 +347,9 @@ Placement after a cold start
   n1  a
   n2  (idle)
 ";
-    assert!(output.contains(rows), "{output}");
+    output.assert_has(rows);
     let now = stdout(&run_drill_on(&text, &["--event", "now", "--why", "a"]));
-    assert!(
-        now.starts_with("Placement now\n  n1  (idle)\n  n2  a\n"),
-        "{now}"
-    );
+    now.assert_starts("Placement now\n  n1  (idle)\n  n2  a\n");
 
     // The stop failed, and the node cannot be fenced.
     let failed = r#"<lrm_rsc_op id="a_last_failure_0" operation_key="a_stop_0" operation="stop" call-id="10" rc-code="1"
@@ -364,10 +358,7 @@ Placement after a cold start
         &text.replace("</lrm_resource>", failed),
         &["--event", "now"],
     ));
-    assert!(
-        output.contains("\n\nPlacement now\n  BLOCKED  a on n2\n"),
-        "{output}"
-    );
+    output.assert_has("\n\nPlacement now\n  BLOCKED  a on n2\n");
 
     let text = text.replacen(r#"join="member""#, r#"join="pending""#, 1);
     let because = "not known, because the node `n1` is joining the cluster";
@@ -376,7 +367,7 @@ Placement after a cold start
         one_line(&output).contains(&format!("Placement now {because}")),
         "{output}"
     );
-    assert!(!output.contains("n1 fails"), "{output}");
+    output.assert_lacks("n1 fails");
     let json = stdout(&run_drill_on(&text, &["--format", "json"]));
     let json: Value = serde_json::from_str(&json).unwrap();
     let known = json["events"].as_array().unwrap().iter();
@@ -449,10 +440,7 @@ fn limits_the_scores_of_one_event() {
     let text = cluster(&resources.collect::<Vec<_>>().concat(), "");
     let output = stdout(&run_drill_on(&text, &["--event", "n1 fails"]));
     assert_eq!(output.matches(" runs on n2\n").count(), 10, "{output}");
-    assert!(
-        output.contains("the scores of 5 more resources"),
-        "{output}"
-    );
+    output.assert_has("the scores of 5 more resources");
 }
 
 /// As in `crm_simulate`, a new instance of `lock` does not affect `a`, but restarts all instances of `b` unless they
@@ -490,20 +478,14 @@ fn reports_node_that_is_not_fenced() {
         "",
     );
     let disabled = stdout(&run_drill_on(&text, &["--event", "n1 fails"]));
-    assert!(
-        disabled.starts_with(
-            "n1 fails  n1 is NOT FENCED: fencing is disabled\n          a moves to n2\n"
-        ),
-        "{disabled}"
+    disabled.assert_starts(
+        "n1 fails  n1 is NOT FENCED: fencing is disabled\n          a moves to n2\n",
     );
     let enabled = run_drill_on(&text.replace("\"false\"", "\"true\""), &[]);
     assert_eq!(enabled.status.code(), Some(1));
     let enabled = stdout(&enabled);
-    assert!(
-        enabled.contains("  fencing is enabled, but there is no fence device\n"),
-        "{enabled}"
-    );
-    assert!(!enabled.contains("n1 fails"), "{enabled}");
+    enabled.assert_has("  fencing is enabled, but there is no fence device\n");
+    enabled.assert_lacks("n1 fails");
 }
 
 #[test]
@@ -513,11 +495,7 @@ fn cib_without_nodes_exits_2() {
         &[],
     );
     assert_eq!(output.status.code(), Some(2));
-    assert!(
-        stderr(&output).contains("use the complete CIB"),
-        "{}",
-        stderr(&output)
-    );
+    stderr(&output).assert_has("use the complete CIB");
     assert!(output.stdout.is_empty());
 }
 
@@ -542,11 +520,7 @@ fn handles_constraint_loops_and_schema_errors() {
             "{}",
             stderr(&output)
         );
-        assert!(
-            stdout(&output).contains("\nPlacement after a cold start\n"),
-            "{}",
-            stdout(&output)
-        );
+        stdout(&output).assert_has("\nPlacement after a cold start\n");
     }
 }
 
@@ -586,7 +560,7 @@ Cluster Properties:
 <rsc_location id="db-n1" rsc="db" node="n1" score="100"/>"#,
     );
     let wanted = stdout(&run_drill_on(&xml, &[]));
-    assert!(wanted.contains("  db and vip move to n2\n"), "{wanted}");
+    wanted.assert_has("  db and vip move to n2\n");
     for (text, [location, colocation]) in [(crm, [6, 5]), (pcs, [12, 14])] {
         let output = run_drill_on(text, &[]);
         let wanted = one_line(&wanted)
@@ -612,8 +586,8 @@ fn output_contains_no_password() {
     let text = text.replace("\"shop\"", "\"http://root:hunter2@host/\"");
     for args in [&[][..], &["--format", "json"], &["--event", "web2 fails"]] {
         let output = run_drill_on(&text, args);
-        assert!(!stdout(&output).contains("hunter2"), "{}", stdout(&output));
-        assert!(!stderr(&output).contains("hunter2"), "{}", stderr(&output));
+        stdout(&output).assert_lacks("hunter2");
+        stderr(&output).assert_lacks("hunter2");
     }
 }
 
@@ -626,11 +600,11 @@ fn shows_bundles_on_their_hosts_and_fences_a_lost_remote_node() {
 <primitive id="db" class="ocf" provider="pacemaker" type="Dummy"><operations><op id="dm" name="monitor" interval="10s"/></operations></primitive></bundle>
 </resources><constraints><rsc_location id="l" rsc="b" node="n2" score="INFINITY"/></constraints></configuration>"#;
     let output = one_line(&stdout(&run_drill_on(text, &[])));
-    assert!(output.contains("n2 db r (idle)"), "{output}");
-    assert!(output.contains("r fails f fences r "), "{output}");
-    assert!(!output.contains("b-0"), "{output}");
+    output.assert_has("n2 db r (idle)");
+    output.assert_has("r fails f fences r ");
+    output.assert_lacks("b-0");
     let output = stdout(&run_drill_on(text, &["--event", "db fails on n2"]));
-    assert!(output.contains("db fails on n2"), "{output}");
+    output.assert_has("db fails on n2");
 }
 
 #[test]
@@ -640,9 +614,9 @@ fn containers_of_a_bundle_without_a_primitive_are_one_service() {
         <nodes><node id="1" uname="n1"/><node id="2" uname="n2"/></nodes>
         <resources><bundle id="proxy"><podman image="proxy" replicas="2"/></bundle></resources></configuration>"#;
     let output = run_drill_on(cib, &["--event", "n1 fails"]);
-    assert!(!stdout(&output).contains("DOWN"), "{}", stdout(&output));
+    stdout(&output).assert_lacks("DOWN");
     // The event fails for the lack of fencing, and not for an outage.
-    assert!(stdout(&output).contains("\nFailed: fencing is disabled"));
+    stdout(&output).assert_has("\nFailed: fencing is disabled");
 }
 
 #[test]

@@ -6,6 +6,8 @@ mod rule_texts;
 use std::fs;
 use std::path::Path;
 
+use cib_tests::text::Assertions as _;
+
 use crate::BROKEN;
 use crate::support::sandbox::Sandbox;
 
@@ -55,8 +57,8 @@ fn rules_applies_all_filters() {
     let list = |args: &str| sandbox.run(&args.split(' ').collect::<Vec<_>>()).stdout;
     let text = list("rules MISSPELT --area operations --category availability --fixable");
     assert_eq!(listed_ids(&text), ["operation-misspelt"]);
-    assert!(text.contains("operation-misspelt * "), "{text}");
-    assert!(list("rules fence-race --severity warning,error").contains("fence-race"));
+    text.assert_has("operation-misspelt * ");
+    list("rules fence-race --severity warning,error").assert_has("fence-race");
     for filter in [
         "--fixable",
         "--area acls",
@@ -75,24 +77,18 @@ fn shows_when_a_severity_varies() {
         ("hypervisor-uri-local", "warning", "info, warning or error"),
     ] {
         let page = sandbox.run(&["explain", rule]).stdout;
-        assert!(page.starts_with(&format!("{rule}  {all}\n")), "{page}");
+        page.assert_starts(&format!("{rule}  {all}\n"));
         let list = sandbox.run(&["rules", rule]).stdout;
-        assert!(
-            list.contains(&format!("(severity varies: {all})")),
-            "{list}"
-        );
+        list.assert_has(&format!("(severity varies: {all})"));
 
         let json = sandbox.run(&["rules", "--format=json", rule]).stdout;
         let json: serde_json::Value = serde_json::from_str(&json).unwrap();
         assert_eq!(json["rules"][0]["severity"], default);
         assert_eq!(json["rules"][0]["severities"][1], "warning");
     }
-    assert!(
-        !sandbox
-            .run(&["rules", "xml-syntax"])
-            .stdout
-            .contains("varies")
-    );
+    sandbox
+        .run(&["rules", "xml-syntax"])
+        .assert_stdout_lacks("varies");
 }
 
 #[test]
@@ -108,7 +104,7 @@ fn explain_lists_the_rules_of_a_category_or_area() {
         ("area:schema", "area schema\n", "xml-syntax"),
     ] {
         let page = sandbox.run(&["explain", name]).stdout;
-        assert!(page.starts_with(start), "{page}");
+        page.assert_starts(start);
         let ids = listed_ids(&page);
         assert!(ids.iter().any(|id| id.starts_with(rule)), "{page}");
         assert!(!ids.contains(&"fence-race"), "{page}");
@@ -125,26 +121,20 @@ fn explain_shows_examples_in_the_requested_syntax() {
     ] {
         let page = sandbox.run(&["explain", "operation-misspelt", "--commands", tool]);
         let example = format!("{start}ocf:example:database op monitr interval=10s\n");
-        assert!(page.stdout.contains(&example), "{}", page.stdout);
-        assert!(page.stdout.contains(" ^^^^^^ `db` has an unknown"));
-        assert!(!page.stdout.contains("<primitive"));
+        page.assert_stdout_has(&example);
+        page.assert_stdout_has(" ^^^^^^ `db` has an unknown");
+        page.assert_stdout_lacks("<primitive");
     }
     // This rule needs a complete configuration, which a text of a few lines usually is not.
     for tool in ["crm", "pcs"] {
         let page = sandbox
             .run(&["explain", "fence-race", "--commands", tool])
             .stdout;
-        assert!(
-            page.contains("^ no fencing delay") && !page.contains("in XML"),
-            "{page}"
-        );
+        page.assert_has("^ no fencing delay");
+        page.assert_lacks("in XML");
     }
     let page = sandbox.run(&["explain", "duplicate-id", "--commands", "pcs"]);
-    assert!(
-        page.stdout.contains("(in XML: no pcs form"),
-        "{}",
-        page.stdout
-    );
+    page.assert_stdout_has("(in XML: no pcs form");
 }
 
 #[test]
@@ -152,7 +142,7 @@ fn rules_lists_every_rule_once() {
     let sandbox = Sandbox::new(&[]);
     let result = sandbox.run(&["rules"]);
     assert_eq!(result.code, 0);
-    assert!(result.stdout.starts_with("RULE "));
+    result.stdout.assert_starts("RULE ");
     assert_eq!(result.stdout.lines().find(|it| it.len() > 80), None);
     let ids = listed_ids(&result.stdout).into_iter();
     let known = cib_rules::ALL.iter().map(|rule| rule.id);
@@ -208,7 +198,7 @@ fn help_flag_is_short_and_names_all_inputs() {
     let help = Sandbox::new(&[]).run(&["--help"]).stdout;
     assert!(help.lines().count() < 120, "{help}");
     for words in ["Ansible", "node files", "cib-lint help", "cib-lint man"] {
-        assert!(help.contains(words), "{words}");
+        help.assert_has(words);
     }
 }
 
@@ -217,11 +207,7 @@ fn help_subcommand_prints_the_details() {
     let sandbox = Sandbox::new(&[("help", BROKEN.as_bytes())]);
     let result = sandbox.run(&["help"]);
     assert_eq!((result.code, &*result.stderr), (0, ""));
-    assert!(
-        result
-            .stdout
-            .contains("A time without an offset is in UTC.")
-    );
+    result.assert_stdout_has("A time without an offset is in UTC.");
     let shows_rare_option =
         |arguments: &[&str]| sandbox.run(arguments).stdout.contains("--unpack-limit");
     assert!(shows_rare_option(&["help", "drill"]) && !shows_rare_option(&["drill", "--help"]));

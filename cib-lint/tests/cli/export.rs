@@ -9,6 +9,7 @@ use cib_tests::release::pacemaker_version;
 use cib_tests::run::Invocation;
 use cib_tests::sample_size::{one_in, sample_or_full};
 use cib_tests::skip::require;
+use cib_tests::text::Assertions as _;
 use cib_tests::tools::Tool;
 use serde_json::{Value, json};
 
@@ -96,10 +97,8 @@ primitive a Dummy params pin_passwd=31337 url=\"https://root:hunter2@host/\" met
   op monitor interval=10s op_params password=hunter4
 property api_key=hunter5\n";
     let model = export(text).to_string();
-    assert!(
-        !model.contains("hunter") && !model.contains("31337"),
-        "{model}"
-    );
+    model.assert_lacks("hunter");
+    model.assert_lacks("31337");
 }
 
 #[test]

@@ -8,6 +8,7 @@ use std::fmt::Write as _;
 
 use cib_lint::fencing::{FencingCheck, FencingReport};
 use cib_lint::{Config, SourceFile};
+use cib_tests::xml::PrimitiveXml;
 
 /// Checks the fencing of a CIB, as the command does.
 fn check(cib: &str) -> FencingCheck {
@@ -36,18 +37,10 @@ fn cib(nodes: &[&str], resources: &str, rest: &str) -> String {
 
 /// Returns the XML of a fence device with these parameters.
 fn device(id: &str, agent: &str, parameters: &[(&str, &str)]) -> String {
-    let mut pairs = String::new();
-    for (name, value) in parameters {
-        let _ = write!(
-            pairs,
-            r#"<nvpair id="{id}-{name}" name="{name}" value="{value}"/>"#
-        );
-    }
-    format!(
-        r#"<primitive id="{id}" class="stonith" type="{agent}">
-<instance_attributes id="{id}-p">{pairs}</instance_attributes>
-<operations><op id="{id}-m" name="monitor" interval="60s"/></operations></primitive>"#
-    )
+    PrimitiveXml::new(id, &format!("stonith:{agent}"))
+        .parameters(parameters)
+        .monitor(r#"interval="60s""#)
+        .to_string()
 }
 
 /// Returns the XML of an `external/libvirt` device.

@@ -12,7 +12,9 @@ use std::fs;
 use std::os::unix::fs::{MetadataExt as _, PermissionsExt as _, symlink};
 use std::process::Stdio;
 
-use crate::support::sandbox::{RunResult, Sandbox};
+use cib_tests::text::Assertions as _;
+
+use crate::support::sandbox::{RunOutput, Sandbox};
 use crate::{BROKEN, CLEAN};
 
 /// Returns a fence device with the given host list, a password, and one mistake that has no fix.
@@ -50,9 +52,9 @@ fn fix_applies_safe_fixes_and_reports_what_remains() {
     );
     let rules = ["hostlist-upper-case", "hypervisor-uri-alias"];
     for rule in rules {
-        assert!(result.stdout.contains(rule), "{}", result.stdout);
+        result.assert_stdout_has(rule);
     }
-    assert!(!result.stdout.contains("duplicate"), "{}", result.stdout);
+    result.assert_stdout_lacks("duplicate");
     assert_eq!(sandbox.names(), ["cib.xml"]);
 }
 
@@ -86,9 +88,9 @@ fn rejected_fix_is_not_recommended_again() {
 </lrm_resource></lrm_resources></lrm></node_state></status></cib>"#;
     let sandbox = sandbox_with_cib(text);
     let before = sandbox.run(&["--statistics", "cib.xml"]);
-    assert!(before.stdout.contains("1        1  error"), "{before:?}");
+    before.assert_stdout_has("1        1  error");
     let after = sandbox.run(&["--fix", "--unsafe-fixes", "--statistics", "cib.xml"]);
-    assert!(after.stderr.contains("not fixed"), "{after:?}");
+    after.assert_stderr_has("not fixed");
     let mut rows = after
         .stdout
         .lines()
@@ -120,10 +122,10 @@ fn fixes_no_op_device_despite_new_fence_race() {
 "#;
     let sandbox = sandbox_with_cib(text);
     let result = sandbox.run(&["--fix", "--unsafe-fixes", "cib.xml"]);
-    assert!(!result.stderr.contains("not fixed"), "{}", result.stderr);
-    assert!(!sandbox.read("cib.xml").contains("status"));
+    result.assert_stderr_lacks("not fixed");
+    sandbox.read("cib.xml").assert_lacks("status");
     // The next round fixes the race.
-    assert!(sandbox.read("cib.xml").contains("pcmk_delay_max"));
+    sandbox.read("cib.xml").assert_has("pcmk_delay_max");
 }
 
 #[test]
@@ -146,16 +148,9 @@ fn never_applies_manual_fixes() {
     let sandbox = sandbox_with_cib(text);
     let result = sandbox.run(&["--fix", "--unsafe-fixes", "--format", "fancy", "cib.xml"]);
     assert_eq!((result.code, sandbox.read("cib.xml")), (1, text.to_owned()));
-    assert!(
-        !result.stdout.contains("[*]") && !result.stdout.contains("--diff"),
-        "{}",
-        result.stdout
-    );
-    assert!(
-        result.stdout.ends_with("\nFailed: 1 error in cib.xml\n"),
-        "{}",
-        result.stdout
-    );
+    result.assert_stdout_lacks("[*]");
+    result.assert_stdout_lacks("--diff");
+    result.stdout.assert_ends("\nFailed: 1 error in cib.xml\n");
 }
 
 #[test]
@@ -195,11 +190,7 @@ fn diff_exits_1_only_if_something_would_change() {
     );
     let result = sandbox.run(&["--diff", "--unsafe-fixes", "cib.xml"]);
     assert_eq!(result.code, 1);
-    assert!(
-        result.stdout.contains("value=\"node1:vm1\""),
-        "{}",
-        result.stdout
-    );
+    result.assert_stdout_has("value=\"node1:vm1\"");
     let result = sandbox.run(&["--diff", "none.xml", "cib.xml"]);
     assert_eq!((result.code, &*result.stdout), (2, ""));
 }
@@ -270,14 +261,10 @@ fn diff_works_on_live_cluster() {
         "PATH",
         format!("{}:/bin:/usr/bin", sandbox.0.path().display()),
     );
-    let result: RunResult = command.output().unwrap().into();
+    let result: RunOutput = command.output().unwrap().into();
     let effect = "cib-lint: <live>: the effect was not simulated, because the configuration lists no nodes\n";
     assert_eq!((result.code, &*result.stderr), (1, effect));
-    assert!(
-        result.stdout.starts_with("--- <live>\n+++ <live>\n"),
-        "{}",
-        result.stdout
-    );
+    result.stdout.assert_starts("--- <live>\n+++ <live>\n");
 }
 
 #[test]
@@ -321,11 +308,7 @@ fn preserves_bom_line_endings_and_layout() {
     };
     let sandbox = sandbox_with_cib(&odd("node1:vm1, node1:vm1"));
     let result = sandbox.run(&["--fix", "cib.xml"]);
-    assert!(
-        result.stderr.contains("fixed cib.xml:5: "),
-        "{}",
-        result.stderr
-    );
+    result.assert_stderr_has("fixed cib.xml:5: ");
     assert_eq!(sandbox.read("cib.xml"), odd("node1:vm1"));
 }
 
@@ -393,18 +376,14 @@ fn failed_write_exits_2_and_keeps_file() {
     );
     let mut shell = std::process::Command::new("/bin/sh");
     shell.args(["-c", &line]).current_dir(sandbox.0.path());
-    let result: RunResult = shell.stdin(Stdio::null()).output().unwrap().into();
+    let result: RunOutput = shell.stdin(Stdio::null()).output().unwrap().into();
     assert_eq!((result.code, &*result.stdout), (2, ""));
-    assert!(
-        result
-            .stderr
-            .starts_with("cib-lint: cannot write cib.xml: ")
-            && result
-                .stderr
-                .ends_with("; nothing was written\nIncomplete: cib.xml could not be fixed\n"),
-        "{}",
-        result.stderr
-    );
+    result
+        .stderr
+        .assert_starts("cib-lint: cannot write cib.xml: ");
+    result
+        .stderr
+        .assert_ends("; nothing was written\nIncomplete: cib.xml could not be fixed\n");
     assert_eq!(sandbox.read("cib.xml"), text);
     assert_eq!(sandbox.names(), ["cib.xml"], "nothing is left over");
 }
@@ -414,13 +393,9 @@ fn refuses_to_replace_special_file() {
     let text = device("node1:vm1 node1:vm1");
     let result = Sandbox::new(&[]).feed(&["--fix", "/dev/stdin"], text.as_bytes());
     assert_eq!((result.code, &*result.stdout), (2, ""));
-    assert!(
-        result
-            .stderr
-            .starts_with("cib-lint: cannot write /dev/stdin: "),
-        "{}",
-        result.stderr
-    );
+    result
+        .stderr
+        .assert_starts("cib-lint: cannot write /dev/stdin: ");
 }
 
 #[test]

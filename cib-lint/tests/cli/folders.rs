@@ -1,10 +1,11 @@
 //! `drill`, `fencing` and `status` on a folder of clusters, and on the folder of a playbook.
 
+use cib_tests::text::Assertions as _;
 use serde_json::Value;
 
 use crate::support::fleet::cib;
 use crate::support::running_cib::running;
-use crate::support::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 const COMMANDS: [&str; 3] = ["drill", "fencing", "status"];
 const WEB: &str = "primitive web systemd:web op monitor interval=10s\n";
@@ -37,7 +38,7 @@ fn playbook(more_tasks: &str) -> Sandbox {
     ])
 }
 
-fn summary(result: &RunResult) -> Vec<&str> {
+fn summary(result: &RunOutput) -> Vec<&str> {
     let (_, lines) = result
         .stdout
         .split_once("==> Summary <==\n\n")
@@ -45,7 +46,7 @@ fn summary(result: &RunResult) -> Vec<&str> {
     lines.lines().collect()
 }
 
-fn documents(result: &RunResult) -> Vec<Value> {
+fn documents(result: &RunOutput) -> Vec<Value> {
     let lines = result.stdout.lines();
     lines
         .map(|line| serde_json::from_str(line).unwrap())
@@ -61,8 +62,8 @@ fn text_has_each_report_and_a_summary() {
         for (name, line) in ["a", "b"].into_iter().zip(summary(&result)) {
             let alone = sandbox.run(&[command, name]).stdout;
             let section = format!("==> {name}/cib.xml <==\n\n{alone}");
-            assert!(result.stdout.contains(&section), "{result:?}");
-            assert!(line.starts_with(&format!("{name}/cib.xml  ")), "{line}");
+            result.assert_stdout_has(&section);
+            line.assert_starts(&format!("{name}/cib.xml  "));
         }
     }
 }
@@ -116,7 +117,7 @@ fn unreadable_cluster_fails_and_others_are_reported() {
         for command in COMMANDS {
             let result = sandbox.run(&[command, "--exit-zero", "."]);
             assert_eq!(result.code, 2, "{file}: {result:?}");
-            assert!(result.stdout.contains("==> a/cib.xml <=="), "{result:?}");
+            result.assert_stdout_has("==> a/cib.xml <==");
             let last = *summary(&result).last().unwrap();
             assert!(
                 last.starts_with(&file[..2]) && last.contains("  Incomplete: "),
@@ -160,16 +161,11 @@ fn fragments_and_guides_are_named_and_skipped() {
         for command in COMMANDS {
             let result = sandbox.run(&[command, "."]);
             assert_eq!((result.code, summary(&result).len()), (0, 2), "{result:?}");
-            assert!(
-                result.stderr.contains(&format!("not checked: `./{file}`")),
-                "{result:?}"
-            );
+            result.assert_stderr_has(&format!("not checked: `./{file}`"));
         }
         let result = alone.run(&["drill", "."]);
-        assert!(
-            result.code == 2 && result.stderr.contains(file),
-            "{result:?}"
-        );
+        assert_eq!(result.code, 2, "{result:?}");
+        result.assert_stderr_has(file);
     }
 }
 
@@ -213,7 +209,7 @@ fn folder_with_only_fragments_exits_2() {
     for command in COMMANDS {
         let result = sandbox.run(&[command, "."]);
         assert_eq!((result.code, &*result.stdout), (2, ""));
-        assert!(result.stderr.contains("`./b/y.xml`"), "{result:?}");
+        result.assert_stderr_has("`./b/y.xml`");
     }
 }
 
@@ -238,7 +234,7 @@ fn each_cluster_has_its_own_settings() {
         !lines[0].contains("Failed") && lines[1].ends_with("Failed: an outage of web"),
         "{result:?}"
     );
-    assert!(result.stderr.contains("b/cib.crm: b1 fails"), "{result:?}");
+    result.assert_stderr_has("b/cib.crm: b1 fails");
 }
 
 #[test]
@@ -283,7 +279,7 @@ fn unfollowed_tasks_are_no_all_clear() {
             result.code == 2 || text.contains("not fully checked"),
             "{result:?}"
         );
-        assert!(result.stderr.contains("more.yml:1"), "{result:?}");
+        result.assert_stderr_has("more.yml:1");
     }
 }
 
@@ -302,20 +298,16 @@ fn questions_and_other_formats_need_one_cluster() {
         let result = sandbox.run(&[arguments, &["."]].concat());
         assert_eq!((result.code, &*result.stdout), (2, ""), "{arguments:?}");
         let advice = "needs one cluster, but found several; name one, such as `./a`";
-        assert!(result.stderr.contains(advice), "{result:?}");
+        result.assert_stderr_has(advice);
         assert_eq!(sandbox.run(&[arguments, &["a"]].concat()).code, 0);
     }
 
     let nagios = sandbox.run(&["status", "--format=nagios", "."]);
-    assert!(
-        nagios.code == 3 && nagios.stdout.contains("needs one cluster"),
-        "{nagios:?}"
-    );
+    assert_eq!(nagios.code, 3, "{nagios:?}");
+    nagios.assert_stdout_has("needs one cluster");
     let metrics = sandbox.run(&["status", "--format=prometheus", "."]);
-    assert!(
-        metrics.code == 2 && metrics.stderr.contains("needs one cluster"),
-        "{metrics:?}"
-    );
+    assert_eq!(metrics.code, 2, "{metrics:?}");
+    metrics.assert_stderr_has("needs one cluster");
 }
 
 #[test]
@@ -329,10 +321,8 @@ fn one_cluster_keeps_its_output() {
             assert_eq!((of_folder.code, of_folder.stdout), (0, of_file.stdout));
         }
         let json = sandbox.run(&[command, "--format=json", "top"]).stdout;
-        assert!(
-            json.starts_with("{\n") && !json.contains("\"input\":"),
-            "{json}"
-        );
+        json.assert_starts("{\n");
+        json.assert_lacks("\"input\":");
     }
 }
 

@@ -4,6 +4,7 @@ use std::fs;
 use std::path::PathBuf;
 use std::process::{Command, Output, Stdio};
 
+use cib_tests::text::Assertions as _;
 use serde_json::Value;
 
 const EXAMPLE: &str = "docs/examples/needs.xml";
@@ -75,7 +76,7 @@ fn cib_without_constraints_section_exits_2() {
     let printed = run(&[path.to_str().unwrap()]);
     assert_eq!(printed.status.code(), Some(2));
     let said = String::from_utf8(printed.stderr).unwrap();
-    assert!(said.contains("use the complete CIB"), "{said}");
+    said.assert_has("use the complete CIB");
     assert!(printed.stdout.is_empty());
 }
 
@@ -88,10 +89,6 @@ fn output_contains_no_password() {
     fs::write(&path, text).unwrap();
     for format in ["table", "json"] {
         let printed = run(&["--format", format, path.to_str().unwrap()]);
-        assert!(
-            !stdout(&printed).contains("hunter2"),
-            "{}",
-            stdout(&printed)
-        );
+        stdout(&printed).assert_lacks("hunter2");
     }
 }

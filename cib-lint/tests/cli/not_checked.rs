@@ -7,6 +7,7 @@ mod limits;
 mod never_silent;
 mod unknown_values;
 
+use cib_tests::text::Assertions as _;
 use serde_json::Value;
 
 use crate::support::parsed_output::FORMATS;
@@ -71,7 +72,7 @@ fn unread_input_fails_despite_any_suppression() {
         ] {
             let result = sandbox.run(&[&[name, "--format", "fancy"], options].concat());
             assert_eq!(result.code, 2, "{name} {options:?}: {}", result.stdout);
-            assert!(!result.stdout.contains("No problems"), "{}", result.stdout);
+            result.assert_stdout_lacks("No problems");
             let result = sandbox.run(&[&[name], options].concat());
             assert!(
                 result.stderr.contains("could not be read: "),
@@ -195,10 +196,8 @@ fn skipped_failures_are_named_without_failing() {
         "{result:?}"
     );
     let result = sandbox.run(&["cib.xml", "--category", "state"]);
-    assert!(
-        result.code == 1 && !result.stderr.contains("status section"),
-        "{result:?}"
-    );
+    assert_eq!(result.code, 1, "{result:?}");
+    result.assert_stderr_lacks("status section");
 }
 
 #[test]
@@ -219,11 +218,7 @@ fn other_commands_refuse_an_unread_line() {
     for command in ["fencing", "needs", "drill"] {
         let result = sandbox.run(&[command, "cluster.crm"]);
         assert_eq!((result.code, &*result.stdout), (2, ""), "{command}");
-        assert!(
-            result.stderr.starts_with("cib-lint: cluster.crm:4:"),
-            "{}",
-            result.stderr
-        );
+        result.stderr.assert_starts("cib-lint: cluster.crm:4:");
     }
 }
 
@@ -249,7 +244,7 @@ fn empty_diff_prints_explanation() {
     let result = sandbox.run(&["--diff", "a.xml", "b.xml"]);
     assert_eq!((result.code, &*result.stdout), (0, ""));
     for words in ["nothing to fix", "`cib-lint diff OLD NEW`"] {
-        assert!(result.stderr.contains(words), "{}", result.stderr);
+        result.assert_stderr_has(words);
     }
 }
 
@@ -272,7 +267,7 @@ fn own_reports_are_not_input() {
         }
         let result = sandbox.run(&[&file]);
         assert_eq!(result.code, 2, "{format}");
-        assert!(result.stderr.contains("is a report"), "{}", result.stderr);
+        result.assert_stderr_has("is a report");
     }
 }
 

@@ -19,20 +19,16 @@ use std::io::Read as _;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
-use crate::support::sandbox::{RunResult, Sandbox};
+use cib_tests::text::Assertions as _;
+
+use crate::support::sandbox::{RunOutput, Sandbox};
 use crate::{BROKEN, CLEAN};
 
 #[test]
 fn several_files_have_one_summary() {
     let sandbox = Sandbox::new(&[("a.xml", BROKEN.as_bytes()), ("b.xml", CLEAN.as_bytes())]);
     let result = sandbox.run(&["--format", "fancy", "a.xml", "b.xml"]);
-    assert!(
-        result
-            .stdout
-            .contains("\nFailed: 1 error in a.xml and b.xml;"),
-        "{}",
-        result.stdout
-    );
+    result.assert_stdout_has("\nFailed: 1 error in a.xml and b.xml;");
     let result = sandbox.run(&["--format", "fancy", "b.xml", "b.xml"]);
     assert_eq!(
         result
@@ -47,7 +43,9 @@ fn several_files_have_one_summary() {
 fn defaults_to_uncolored_concise_without_terminal() {
     let sandbox = Sandbox::new(&[("cib.xml", BROKEN.as_bytes())]);
     let plain = sandbox.run(&["cib.xml"]);
-    assert!(plain.stdout.starts_with("cib.xml:3:1: error[xml-syntax] "));
+    plain
+        .stdout
+        .assert_starts("cib.xml:3:1: error[xml-syntax] ");
     let fancy = sandbox.run(&["--format", "fancy", "cib.xml"]);
     assert!(!fancy.stdout.contains('\u{1b}'));
 }
@@ -57,7 +55,7 @@ fn color_always_overrides_no_color() {
     let sandbox = Sandbox::new(&[("cib.xml", BROKEN.as_bytes())]);
     for (color, comes) in [("always", true), ("auto", false), ("never", false)] {
         let mut command = sandbox.command(&["--format", "fancy", "--color", color, "cib.xml"]);
-        let result: RunResult = command.env("NO_COLOR", "1").output().unwrap().into();
+        let result: RunOutput = command.env("NO_COLOR", "1").output().unwrap().into();
         assert_eq!(result.stdout.contains('\u{1b}'), comes, "{color}");
     }
 }
@@ -81,10 +79,8 @@ fn terminal_defaults_to_fancy_and_honors_no_color() {
         String::from_utf8(script.output().unwrap().stdout).unwrap()
     };
     let colored = on_terminal("");
-    assert!(
-        colored.contains("╭─[") && colored.contains("\u{1b}[31m"),
-        "{colored}"
-    );
+    colored.assert_has("╭─[");
+    colored.assert_has("\u{1b}[31m");
     let plain = on_terminal("1");
     assert!(
         plain.contains("╭─[") && !plain.contains('\u{1b}'),
@@ -104,7 +100,7 @@ fn closed_pipe_is_not_an_error() {
     let mut pipe = child.stdout.take().unwrap();
     pipe.read_exact(&mut [0; 100]).unwrap();
     drop(pipe);
-    let result: RunResult = child.wait_with_output().unwrap().into();
+    let result: RunOutput = child.wait_with_output().unwrap().into();
     assert_eq!((result.code, &*result.stderr), (1, ""));
 }
 
@@ -114,20 +110,16 @@ fn unwritable_report_exits_2() {
         return;
     };
     let sandbox = Sandbox::new(&[("cib.xml", BROKEN.as_bytes())]);
-    let result: RunResult = sandbox
+    let result: RunOutput = sandbox
         .command(&["cib.xml"])
         .stdout(full)
         .output()
         .unwrap()
         .into();
     assert_eq!(result.code, 2);
-    assert!(
-        result
-            .stderr
-            .starts_with("cib-lint: cannot write the report"),
-        "{}",
-        result.stderr
-    );
+    result
+        .stderr
+        .assert_starts("cib-lint: cannot write the report");
 }
 
 #[test]
@@ -135,11 +127,11 @@ fn report_file_includes_help_that_concise_omits() {
     let cib = r#"<resources><primitive id="r" class="ocf" provider="pacemaker" type="Dummy"/></resources>"#;
     let sandbox = Sandbox::new(&[("cib.xml", cib.as_bytes())]);
     let alone = sandbox.run(&["cib.xml"]);
-    assert!(alone.stdout.contains("[resource-without-monitor]"));
+    alone.assert_stdout_has("[resource-without-monitor]");
     let beside = sandbox.run(&["cib.xml", "--output", "json:report.json"]);
     assert_eq!(beside.stdout, alone.stdout);
     let report = sandbox.read("report.json");
-    assert!(report.contains("add a recurring monitor"), "{report}");
+    report.assert_has("add a recurring monitor");
 }
 
 #[test]
@@ -195,11 +187,7 @@ fn report_never_replaces_another_configuration() {
         sandbox.write(name, text);
         for command in ["check", "export"] {
             let result = sandbox.run(&[command, "-o", &format!("json:{name}"), "a.xml"]);
-            assert!(
-                result.stderr.contains("would overwrite a configuration"),
-                "{}",
-                result.stderr
-            );
+            result.assert_stderr_has("would overwrite a configuration");
             assert_eq!((result.code, &*sandbox.read(name)), (2, text));
         }
     }

@@ -8,6 +8,7 @@ mod node;
 mod remedies;
 mod service;
 
+use cib_tests::text::Assertions as _;
 use node::{Node, device, levels};
 use serde_json::Value;
 
@@ -164,19 +165,13 @@ fn decides_node_without_host_list() {
         let node = Node::new(&device("f", "fence_vbox", &LOGIN)).answers("fence_vbox", &script);
 
         let text = node.run(&["fencing", "--live", "--probe"]).stdout;
-        assert!(
-            text.contains(&format!("{summary} nodes can be fenced")),
-            "{text}"
-        );
+        text.assert_has(&format!("{summary} nodes can be fenced"));
 
         let line = node
             .run(&["status", "--live", "--probe", "--format=nagios"])
             .stdout;
-        assert!(
-            line.contains(&format!(" nodes_unfenceable={broken};")),
-            "{line}"
-        );
-        assert!(!line.contains("does not show"), "{line}");
+        line.assert_has(&format!(" nodes_unfenceable={broken};"));
+        line.assert_lacks("does not show");
     }
 }
 
@@ -275,15 +270,11 @@ fn monitoring_reports_the_probe() {
     ] {
         let node = healthy(&device).answers("fence_ipmilan", answer);
         let without = node.run(&["status", "--live", "--format", "nagios"]);
-        assert!(
-            without.code == 0 && !without.stdout.contains("probe_"),
-            "{without:?}"
-        );
+        assert_eq!(without.code, 0, "{without:?}");
+        without.assert_stdout_lacks("probe_");
         let nagios = node.run(&["status", "--live", "--probe", "--format", "nagios"]);
-        assert!(
-            nagios.code == state && nagios.stdout.contains(text),
-            "{nagios:?}"
-        );
+        assert_eq!(nagios.code, state, "{nagios:?}");
+        nagios.assert_stdout_has(text);
         let metrics = node
             .run(&["status", "--live", "--probe", "--format", "prometheus"])
             .stdout;
@@ -291,7 +282,7 @@ fn monitoring_reports_the_probe() {
             format!("\ncib_lint_state {state}\n"),
             format!("\ncib_lint_probe_{metric}\n"),
         ] {
-            assert!(metrics.contains(&line), "{metrics}");
+            metrics.assert_has(&line);
         }
     }
 }
@@ -305,10 +296,7 @@ fn failed_start_does_not_hide_the_probe() {
     let line = node
         .run(&["status", "--live", "--probe", "--format", "nagios"])
         .stdout;
-    assert!(
-        line.contains("; node1 cannot fence node2 with f: "),
-        "{line}"
-    );
+    line.assert_has("; node1 cannot fence node2 with f: ");
 }
 
 #[test]

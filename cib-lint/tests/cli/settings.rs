@@ -9,9 +9,10 @@ mod hidden;
 pub(crate) mod own_checks;
 mod selection;
 
+use cib_tests::text::Assertions as _;
 use serde_json::Value;
 
-use crate::support::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 const CIB: &str = r#"<crm_config>
   <cluster_property_set id="cib-bootstrap-options">
@@ -22,7 +23,7 @@ const CIB: &str = r#"<crm_config>
 
 const FOUND: &str = "[fencing-disabled]";
 
-fn lint(settings: &str, arguments: &[&str]) -> RunResult {
+fn lint(settings: &str, arguments: &[&str]) -> RunOutput {
     let files = [
         ("cib.xml", CIB.as_bytes()),
         ("cib-lint.toml", settings.as_bytes()),
@@ -74,37 +75,21 @@ fn unknown_rule_name_fails_with_suggestion() {
 fn severities_can_be_changed() {
     let result = lint("", &["--severity", "safety=info"]);
     assert_eq!(result.code, 0);
-    assert!(
-        result.stdout.contains("info[fencing-disabled]"),
-        "{}",
-        result.stdout
-    );
+    result.assert_stdout_has("info[fencing-disabled]");
     // A setting for one rule overrides a setting for its category.
     let settings = "[severity]\nfencing-disabled = \"warning\"\nsafety = \"info\"\n";
     let result = lint(settings, &[]);
-    assert!(
-        result.stdout.contains("warning[fencing-disabled]"),
-        "{}",
-        result.stdout
-    );
+    result.assert_stdout_has("warning[fencing-disabled]");
     let result = lint(settings, &["--severity", "fencing-disabled=error"]);
-    assert!(
-        result.stdout.contains("error[fencing-disabled]"),
-        "{}",
-        result.stdout
-    );
+    result.assert_stdout_has("error[fencing-disabled]");
 }
 
 #[test]
 fn options_override_settings() {
     let settings = "ignore = [\"fencing-disabled\"]\nfail-on = \"error\"\n";
     assert_eq!(lint(settings, &[]).stdout, "");
-    assert!(
-        lint(settings, &["--ignore", "style"])
-            .stdout
-            .contains(FOUND)
-    );
-    assert!(lint(settings, &["--no-config"]).stdout.contains(FOUND));
+    lint(settings, &["--ignore", "style"]).assert_stdout_has(FOUND);
+    lint(settings, &["--no-config"]).assert_stdout_has(FOUND);
     assert_eq!(lint("", &["--exit-zero"]).code, 0);
 }
 
@@ -117,7 +102,7 @@ fn uses_nearest_settings_file_above_input() {
     assert_eq!(sandbox.run(&["prod/web/cib.xml"]).stdout, "");
     // The nearest file is used alone, not merged with those further up.
     std::fs::write(sandbox.path("prod/cib-lint.toml"), "").unwrap();
-    assert!(sandbox.run(&["prod/web/cib.xml"]).stdout.contains(FOUND));
+    sandbox.run(&["prod/web/cib.xml"]).assert_stdout_has(FOUND);
     let result = sandbox.run(&["prod/web/cib.xml", "--config", "cib-lint.toml"]);
     assert_eq!(result.stdout, "");
     // Stdin uses the settings of the current folder.
@@ -203,20 +188,14 @@ fn output_option_writes_report_files() {
         "--output",
         "markdown:a.md",
     ]);
-    assert!(result.stdout.contains(FOUND));
-    assert!(sandbox.read("a.json").contains("fencing-disabled"));
-    assert!(sandbox.read("a.md").contains("fencing-disabled"));
+    result.assert_stdout_has(FOUND);
+    sandbox.read("a.json").assert_has("fencing-disabled");
+    sandbox.read("a.md").assert_has("fencing-disabled");
     let result = sandbox.run(&["cib.xml", "--output", "pdf:a.pdf"]);
     assert_eq!(result.code, 2);
     let result = sandbox.run(&["cib.xml", "--output", "json:no/such/folder.json"]);
     assert_eq!(result.code, 2);
-    assert!(
-        result
-            .stderr
-            .contains("cannot write the report to no/such/folder.json"),
-        "{}",
-        result.stderr
-    );
+    result.assert_stderr_has("cannot write the report to no/such/folder.json");
 }
 
 #[test]
@@ -261,7 +240,7 @@ fn ignore_option_overrides_select_setting() {
     let settings = "select = [\"fencing-disabled\", \"safety\"]";
     assert_eq!(lint(settings, &["--ignore", "fencing-disabled"]).stdout, "");
     let settings = format!("ignore = [\"safety\"]\n{settings}");
-    assert!(lint(&settings, &[]).stdout.contains(FOUND));
+    lint(&settings, &[]).assert_stdout_has(FOUND);
 }
 
 #[test]

@@ -4,6 +4,7 @@ use std::fmt::Write as _;
 
 use cib_lint::show::{self, Overview};
 use cib_lint::{Config, Project, SourceFile};
+use cib_tests::text::Assertions as _;
 use regex_lite::Regex;
 
 use crate::support::sandbox::Sandbox;
@@ -42,7 +43,7 @@ fn shows_start_order_and_unensured_dependency() {
         "{text}"
     );
     for format in ["svg", "dot", "mermaid"] {
-        assert!(run(NFS, &["--format", format]).contains("promote, then start"));
+        run(NFS, &["--format", format]).assert_has("promote, then start");
     }
 }
 
@@ -59,7 +60,7 @@ fn draws_missing_order_as_order() {
     };
     assert!(column("missing: promote, then start") < column("r0"));
     assert!(column("r0") < column("with promoted"));
-    assert!(!svg.contains("missing: with"), "{svg}");
+    svg.assert_lacks("missing: with");
     let mermaid = run(&text, &["--format", "mermaid"]);
     let order_arrow = Regex::new(r"u0_\d -\.->\|\x22missing: promote").unwrap();
     assert!(order_arrow.is_match(&mermaid), "{mermaid}");
@@ -68,10 +69,8 @@ fn draws_missing_order_as_order() {
 #[test]
 fn shows_what_stops_with_a_resource() {
     let text = run(NFS, &["fs"]);
-    assert!(
-        text.contains("needs        disks\n") && text.contains("also stops vip\n"),
-        "{text}"
-    );
+    text.assert_has("needs        disks\n");
+    text.assert_has("also stops vip\n");
 }
 
 #[test]
@@ -159,8 +158,8 @@ fn independent_resources_share_one_column() {
 #[test]
 fn shows_capacity_only_if_it_affects_placement() {
     let text = run(GUESTS, &[]);
-    assert!(text.contains("capacity  memory=48 on a, b\n"), "{text}");
-    assert!(text.contains("systemd:git · uses memory=16\n"), "{text}");
+    text.assert_has("capacity  memory=48 on a, b\n");
+    text.assert_has("systemd:git · uses memory=16\n");
     let text = run(&GUESTS.replace("balanced", "default"), &[]);
-    assert!(!text.contains("memory"), "{text}");
+    text.assert_lacks("memory");
 }

@@ -16,9 +16,11 @@ pub(crate) mod verdicts;
 use std::fs;
 use std::path::Path;
 
+use cib_tests::text::Assertions as _;
+use cib_tests::xml::with_option;
 use serde_json::{Value, json};
 
-use crate::support::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 const START_FAILED: &str = include_str!("../../../docs/examples/status.xml");
 
@@ -31,7 +33,7 @@ fn fixture(name: &str) -> String {
 }
 
 fn edited(cib: &str, from: &str, to: &str) -> String {
-    assert!(cib.contains(from), "{from}");
+    cib.assert_has(from);
     cib.replace(from, to)
 }
 
@@ -43,21 +45,12 @@ fn with_constraints(cib: &str, constraints: &str) -> String {
     )
 }
 
-fn with_option(cib: &str, name: &str, value: &str) -> String {
-    let end = "</cluster_property_set>";
-    edited(
-        cib,
-        end,
-        &format!("<nvpair id=\"added\" name=\"{name}\" value=\"{value}\"/>{end}"),
-    )
-}
-
-fn run(cib: &str, options: &[&str]) -> RunResult {
+fn run(cib: &str, options: &[&str]) -> RunOutput {
     Sandbox::new(&[("cib.xml", cib.as_bytes())]).run(&[&["status"], options, &["cib.xml"]].concat())
 }
 
 /// Parses a JSON report, and validates it against its schema.
-fn validated(result: &RunResult) -> Value {
+fn validated(result: &RunOutput) -> Value {
     assert!(!result.stdout.is_empty(), "{}", result.stderr);
     let report = serde_json::from_str(&result.stdout).unwrap();
     let schema = include_str!("../../../docs/reference/schemas/status-v1.schema.json");
@@ -231,43 +224,30 @@ fn recovered_failure_and_slow_start_are_no_alarm() {
 #[test]
 fn one_resource_shows_only_its_chain() {
     let result = run(START_FAILED, &["vip"]);
-    assert!(
-        result
-            .stdout
-            .starts_with("vip is down: the start of postgres failed\n")
-    );
+    result
+        .stdout
+        .assert_starts("vip is down: the start of postgres failed\n");
     assert_eq!(result.code, 1);
     let result = run(START_FAILED, &["fs-data"]);
-    assert!(
-        result.stdout.starts_with(
-            "fs-data runs on pg2, but cannot fail over: pg1 and pg2 cannot be fenced\n\nWhy: "
-        ),
-        "{}",
-        result.stdout
+    result.stdout.assert_starts(
+        "fs-data runs on pg2, but cannot fail over: pg1 and pg2 cannot be fenced\n\nWhy: ",
     );
     assert_eq!(result.code, 0);
     let result = run(START_FAILED, &["postgress"]);
-    assert!(result.stderr.contains("did you mean `postgres`?"));
+    result.assert_stderr_has("did you mean `postgres`?");
     assert_eq!(result.code, 2);
 }
 
 #[test]
 fn commands_follow_option_and_settings() {
-    assert!(
-        run(START_FAILED, &["--commands", "crm"])
-            .stdout
-            .contains("crm resource cleanup postgres")
-    );
+    run(START_FAILED, &["--commands", "crm"]).assert_stdout_has("crm resource cleanup postgres");
     let sandbox = Sandbox::new(&[
         ("cib.xml", START_FAILED.as_bytes()),
         ("cib-lint.toml", b"commands = \"pcs\"\n"),
     ]);
-    assert!(
-        sandbox
-            .run(&["status", "cib.xml"])
-            .stdout
-            .contains("pcs resource cleanup postgres")
-    );
+    sandbox
+        .run(&["status", "cib.xml"])
+        .assert_stdout_has("pcs resource cleanup postgres");
 }
 
 #[test]
@@ -308,7 +288,7 @@ fn commands_change_the_effective_setting() {
     ] {
         for (tool, command) in [("crm", crm), ("pcs", pcs)] {
             let text = run(&cib, &["--commands", tool]).stdout;
-            assert!(text.contains(command), "{command}\n{text}");
+            text.assert_has(command);
         }
     }
 }
@@ -338,11 +318,7 @@ fn missing_status_names_the_command() {
     let start = START_FAILED.find("<status>").unwrap();
     let result = run(&format!("{}<status/></cib>", &START_FAILED[..start]), &[]);
     assert_eq!((result.code, &*result.stdout), (2, ""));
-    assert!(
-        result.stderr.contains("cibadmin --query"),
-        "{}",
-        result.stderr
-    );
+    result.assert_stderr_has("cibadmin --query");
 }
 
 #[test]
@@ -390,7 +366,7 @@ fn withholds_exit_reason_if_password_is_hidden() {
     );
     let result = run(&cib, &["--format", "json"]);
     assert_eq!(problems(&validated(&result)), ["postgres down failure"]);
-    assert!(!result.stdout.contains("Tr0"));
+    result.assert_stdout_lacks("Tr0");
     let sandbox = Sandbox::new(&[("cib.xml", cib.as_bytes())]);
     for format in ["fancy", "html"] {
         let lint = sandbox.run(&["--category", "state", "--format", format, "cib.xml"]);
@@ -402,14 +378,12 @@ fn withholds_exit_reason_if_password_is_hidden() {
 #[test]
 fn lint_points_to_status_and_embeds_it() {
     let sandbox = Sandbox::new(&[("cib.xml", START_FAILED.as_bytes())]);
-    assert!(
-        sandbox
-            .run(&["cib.xml"])
-            .stderr
-            .contains("`cib-lint status`")
-    );
+    sandbox
+        .run(&["cib.xml"])
+        .assert_stderr_has("`cib-lint status`");
     let html = sandbox.run(&["--format", "html", "cib.xml"]).stdout;
-    assert!(html.contains("id=\"status-0\"") && html.contains("2 of 5 services are down"));
+    html.assert_has("id=\"status-0\"");
+    html.assert_has("2 of 5 services are down");
 }
 
 #[test]
@@ -434,6 +408,6 @@ fn resources_with_the_same_reason_share_a_row() {
     for format in ["text", "html"] {
         let shown = run(&cib, &["--format", format]).stdout;
         assert_eq!(shown.matches("for the same reason").count(), 1, "{shown}");
-        assert!(shown.contains("extra1, extra2"), "{shown}");
+        shown.assert_has("extra1, extra2");
     }
 }

@@ -8,6 +8,7 @@
 use cib_lint::render::{self, TerminalOptions};
 use cib_lint::{Config, Linter};
 use cib_model::SourceFile;
+use cib_tests::text::Assertions as _;
 
 const RULE: &str = "parameter-unknown";
 
@@ -54,17 +55,17 @@ fn groups_findings_differing_in_first_name() {
         let text = format!("<nodes>\n{}\n</nodes>", nodes.join("\n"));
         fancy_report("node-name-unusable", text)
     };
-    assert!(!of_nodes(1).contains("also:"));
+    of_nodes(1).assert_lacks("also:");
     let three = of_nodes(3);
     let also = "  also: `node 1` (line 3), `node 2` (line 4)\n";
-    assert!(three.contains(also), "{three}");
+    three.assert_has(also);
 }
 
 #[test]
 fn shows_up_to_49_differing_findings_separately() {
     let report = unknown_parameter_report(49, |at| format!("x{at}"));
     assert_eq!(count_excerpts(&report), 49);
-    assert!(!report.contains("also:"), "{report}");
+    report.assert_lacks("also:");
 }
 
 #[test]
@@ -72,14 +73,14 @@ fn groups_fifty_findings_but_counts_all() {
     let report = unknown_parameter_report(50, |at| format!("x{at}"));
     assert_eq!(count_excerpts(&report), 1);
     let also = "  also: `r1` (line 3), `r2` (line 4), `r3` (line 5), `r4` (line 6), `r5` (line 7) and 44 more\n";
-    assert!(report.contains(also), "{report}");
-    assert!(report.contains("50 warnings in "), "{report}");
+    report.assert_has(also);
+    report.assert_has("50 warnings in ");
 }
 
 #[test]
 fn group_lists_the_differing_name() {
     let report = unknown_parameter_report(50, |_| "x".to_owned());
-    assert!(report.contains("also: `r1` (line 3), `r2`"), "{report}");
+    report.assert_has("also: `r1` (line 3), `r2`");
 }
 
 #[test]
@@ -89,5 +90,5 @@ fn finding_with_different_help_is_not_grouped() {
         _ => format!("x{at}"),
     });
     assert_eq!(count_excerpts(&report), 2);
-    assert!(report.contains("rename `stat` to `state`"), "{report}");
+    report.assert_has("rename `stat` to `state`");
 }

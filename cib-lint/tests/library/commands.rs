@@ -4,6 +4,7 @@ use cib_lint::{Config, Linter};
 use cib_model::change::{Change, ChangeTarget, Commands};
 use cib_model::text::Language;
 use cib_model::{Cluster, SourceFile, parse};
+use cib_tests::text::Assertions as _;
 
 /// Returns the help text of the rule's first finding.
 fn help(rule: &str, text: &str, commands: Option<Language>) -> Option<String> {
@@ -71,7 +72,7 @@ fn xml_fix_is_also_offered_as_command() {
     let by_pcs = help("option-misspelt", XML, Some(Language::Pcs)).unwrap_or_default();
     let expected =
         "\n`pcs property set no-quorum-policy=freeze && pcs property unset no_quorum-policy`";
-    assert!(by_pcs.ends_with(expected), "{by_pcs}");
+    by_pcs.assert_ends(expected);
 }
 
 #[test]
@@ -79,7 +80,7 @@ fn no_command_is_offered_for_a_secret() {
     let text = "primitive f stonith:fence_ipmilan params ip=192.0.2.1 pasword=hunter2\n";
     for language in [Language::Crm, Language::Pcs] {
         let help = help("parameter-unknown", text, Some(language)).expect("a finding");
-        assert!(!help.contains('\n'), "{help}");
+        help.assert_lacks("\n");
     }
 }
 

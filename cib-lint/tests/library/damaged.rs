@@ -9,6 +9,7 @@ use cib_lint::compare::DiffReport;
 use cib_lint::drill::{self, DrillGate, DrillReport};
 use cib_lint::fencing::FencingCheck;
 use cib_lint::{Config, CoreStatus, Gate, Linter, Outcome, Project, Review, Severity, SourceFile};
+use cib_tests::text::Assertions as _;
 
 const CRM: &str = r#"node 1: ash
 node 2: birch
@@ -102,7 +103,7 @@ fn findings<'t>(text: &'t str, rule: &str) -> Vec<(Severity, &'t str)> {
 }
 
 fn changed(text: &str, old: &str, new: &str) -> String {
-    assert!(text.contains(old), "{old}");
+    text.assert_has(old);
     text.replace(old, new)
 }
 

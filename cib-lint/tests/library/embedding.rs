@@ -13,6 +13,7 @@ use cib_model::text::Language;
 use cib_rules::Subject;
 use cib_rules::finding::Finding;
 use cib_tests::run::{Invocation, RunOutput};
+use cib_tests::text::Assertions as _;
 
 const HEALTHY: &str = r#"<cib validate-with="pacemaker-3.9" crm_feature_set="3.16.1" admin_epoch="0" epoch="1" num_updates="0"><configuration>
 <crm_config><cluster_property_set id="cib-bootstrap-options"><nvpair id="q" name="no-quorum-policy" value="stop"/></cluster_property_set></crm_config>
@@ -131,14 +132,14 @@ fn fix_uses_related_files_and_refuses_guides() {
     let fixed = linter()
         .fix_in_cluster(&files[0], &files, Safety::Unsafe)
         .unwrap();
-    assert!(!fixed.source.text().contains("ignore"));
+    fixed.source.text().assert_lacks("ignore");
     assert_eq!(fixed.effect, FixEffect::Harmless);
 
     let text = SourceFile::new("guide.md", "```\nprimitive web systemd:nginx\n```\n");
     let error = linter()
         .fix_in_cluster(&text, [], Safety::Safe)
         .unwrap_err();
-    assert!(error.to_string().contains("edit it by hand"));
+    error.to_string().assert_has("edit it by hand");
 }
 
 #[test]
@@ -212,7 +213,8 @@ fn diagnostics_point_at_findings_and_mask_secrets() {
                 .to_vec(),
         );
     }
-    assert!(text.contains("****") && !text.contains("horse"), "{text}");
+    text.assert_has("****");
+    text.assert_lacks("horse");
     assert!(marked.contains(&b"usernme".to_vec()), "{text}");
 }
 

@@ -11,6 +11,7 @@ use cib_model::{SourceFile, Span, parse};
 use cib_rules::finding::Finding;
 use cib_rules::{Area, Category, Context, Fix, Rule, Severity, Subject};
 use cib_tests::sample_size::{sample_or_full, sweep_size};
+use cib_tests::text::Assertions as _;
 use proptest::prelude::*;
 
 /// A rule whose safe fix changes the value `odd` to `even`.
@@ -370,9 +371,8 @@ fn reports_include_edits_unless_they_contain_secret() {
         if secret {
             assert_eq!(fix["edits"].as_array().unwrap().len(), 0);
             assert!(change.is_null());
-            assert!(
-                !json.to_string().contains("hunter2") && !sarif.to_string().contains("hunter2")
-            );
+            json.to_string().assert_lacks("hunter2");
+            sarif.to_string().assert_lacks("hunter2");
             continue;
         }
         let at = text.find("odd").unwrap();
@@ -476,7 +476,7 @@ fn keeps_text_after_removed_element() {
     let values = ["", "&amp;&amp;", "&amp;vm1", "/system", "&amp;/system"].map(str::to_owned);
     let stray = "/>\"nvpair id='hypervisor_uri'";
     let text = configuration(&values, "").replace("/><nvpair id='hypervisor_uri'", stray);
-    assert!(text.contains(stray));
+    text.assert_has(stray);
     assert_fix_invariants(&text);
 }
 
@@ -577,5 +577,5 @@ fn both_copies_read_the_status_as_the_same_release() {
         .fix_in_cluster(&source, [], Safety::Unsafe)
         .unwrap();
     assert_eq!(refusals(&fixed), []);
-    assert!(fixed.source.text().contains(r#"name="monitor""#));
+    fixed.source.text().assert_has(r#"name="monitor""#);
 }

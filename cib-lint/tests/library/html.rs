@@ -13,6 +13,7 @@ use std::fmt::Write as _;
 use cib_lint::fencing::FencingReport;
 use cib_lint::{Config, Linter, Project, render};
 use cib_model::SourceFile;
+use cib_tests::text::Assertions as _;
 
 /// Renders the HTML report for the files of one cluster.
 fn report(files: &[(&str, &str)]) -> String {
@@ -61,7 +62,7 @@ fn finding_shows_its_line() {
         .unwrap();
     let (card, _) = card.split_once("</article>").unwrap();
     let line = "data-line=\"9\">&lt;primitive id=&quot;<mark class=\"warning\">web0</mark>";
-    assert!(card.contains(line), "{card}");
+    card.assert_has(line);
 }
 
 /// Runs the command, which adds the drill.
@@ -115,7 +116,8 @@ fn sorts_findings_by_consequence_across_files() {
 #[test]
 fn skips_the_drill_of_a_large_cluster() {
     let report = command_report(&cluster(900, "\n"));
-    assert!(report.contains("not simulated") && !report.contains("Placement after"));
+    report.assert_has("not simulated");
+    report.assert_lacks("Placement after");
 }
 
 #[test]
@@ -128,7 +130,8 @@ fn includes_fencing_diagram_for_each_cluster() {
     assert_eq!(one.matches("<svg").count(), 1);
     let two = report(&[("a.xml", &cib), ("b.xml", &cib)]);
     assert_eq!(two.matches("<svg").count(), 2);
-    assert!(two.contains("id=\"fencing-1\"") && two.contains("href=\"#fencing-1\""));
+    two.assert_has("id=\"fencing-1\"");
+    two.assert_has("href=\"#fencing-1\"");
 }
 
 #[test]
@@ -144,8 +147,8 @@ fn html_body_is_part_of_full_report() {
     let mut out = Vec::new();
     render::html_review(&review, &sources, &options, &mut out).unwrap();
     let part = String::from_utf8(out).unwrap();
-    assert!(part.starts_with("<header class=\"head\"><h1>"), "{part}");
-    assert!(report(&[("cib.xml", &cluster(1, "\n"))]).contains(&part));
+    part.assert_starts("<header class=\"head\"><h1>");
+    report(&[("cib.xml", &cluster(1, "\n"))]).assert_has(&part);
 }
 
 #[test]
@@ -180,10 +183,10 @@ fn single_line_document_gets_excerpt_per_finding() {
 #[test]
 fn includes_the_whole_source_only_if_small() {
     let mut cib = cluster(1, "\n");
-    assert!(report(&[("cib.xml", &cib)]).contains("id=\"line-0-18\""));
+    report(&[("cib.xml", &cib)]).assert_has("id=\"line-0-18\"");
     cib.push_str(&"<!-- a comment -->\n".repeat(150_000));
     let large = report(&[("cib.xml", &cib)]);
-    assert!(!large.contains("id=\"line-0-18\""));
+    large.assert_lacks("id=\"line-0-18\"");
     assert!(large.len() < 200_000, "{}", large.len());
 }
 
@@ -191,22 +194,24 @@ fn includes_the_whole_source_only_if_small() {
 fn clean_report_states_no_problems() {
     let report = report(&[("cib.xml", "<constraints/>")]);
     assert!(!body(&report).contains("<article"), "{report}");
-    assert!(report.contains("<h1><span id=\"outcome\">No errors or warnings in cib.xml, but"));
+    report.assert_has("<h1><span id=\"outcome\">No errors or warnings in cib.xml, but");
 }
 
 #[test]
 fn leaves_out_the_commands_of_examples() {
     let report = report(&[("cib.xml", &cluster(1, "\n"))]);
-    assert!(report.contains("id=\"rule-resource-without-monitor\""));
-    assert!(!report.contains("crm configure monitor") && !report.contains("pcs resource op add"));
+    report.assert_has("id=\"rule-resource-without-monitor\"");
+    report.assert_lacks("crm configure monitor");
+    report.assert_lacks("pcs resource op add");
 }
 
 #[test]
 fn shows_only_the_configuration_of_a_script() {
     let script = "#!/bin/sh\nmount /srv\nsudo pcs resource create vip IPaddr2 ipp=192.0.2.1\n";
     let report = report(&[("setup.sh", script)]);
-    assert!(report.contains("sudo pcs resource create"));
-    assert!(!report.contains("mount /srv") && !report.contains("id=\"line-0-2\""));
+    report.assert_has("sudo pcs resource create");
+    report.assert_lacks("mount /srv");
+    report.assert_lacks("id=\"line-0-2\"");
 }
 
 #[test]
@@ -218,14 +223,11 @@ fn shows_when_each_cib_was_last_written() {
     );
     let one = report(&[("b.xml", &dated)]);
     let (head, _) = body(&one).split_once("</header>").unwrap();
-    assert!(head.contains("b.xml was last written on Mon Jan 8 10:00:00 2018"));
+    head.assert_has("b.xml was last written on Mon Jan 8 10:00:00 2018");
     let two = report(&[("a.xml", &undated), ("b.xml", &dated)]);
     let (fleet, _) = body(&two).split_once("</table>").unwrap();
-    assert!(
-        fleet.contains("a.xml <span class=\"place\">has no date"),
-        "{fleet}"
-    );
-    assert!(fleet.contains("b.xml <span class=\"place\">was last written on Mon Jan 8"));
+    fleet.assert_has("a.xml <span class=\"place\">has no date");
+    fleet.assert_has("b.xml <span class=\"place\">was last written on Mon Jan 8");
 }
 
 #[test]
@@ -235,12 +237,9 @@ fn problem_is_headed_by_its_consequence() {
         .split_once("data-rule=\"fence-target-unknown\"><h3>")
         .unwrap();
     let (heading, rest) = card.split_once("</h3>").unwrap();
-    assert!(
-        heading.contains("<code>node2</code> has no fence device"),
-        "{heading}"
-    );
+    heading.assert_has("<code>node2</code> has no fence device");
     let cause = "<p data-note=\"cause\"><b>cause:</b> <span><code>fence-node2</code> ";
-    assert!(rest.starts_with(cause), "{rest}");
+    rest.assert_starts(cause);
 }
 
 #[test]
@@ -255,18 +254,16 @@ fn title_and_author_stay_text() {
     ];
     let output = run(&cluster(1, "\n"), &arguments);
     let report = String::from_utf8(output.stdout).unwrap();
-    assert!(report.contains("<title>&lt;/title&gt;&lt;b&gt;Q1</title>"));
-    assert!(report.contains("<h1><span class=\"report-title\">&lt;/title&gt;&lt;b&gt;Q1</span>"));
-    assert!(report.contains("<p>Author: A &amp; `B`</p>"));
+    report.assert_has("<title>&lt;/title&gt;&lt;b&gt;Q1</title>");
+    report.assert_has("<h1><span class=\"report-title\">&lt;/title&gt;&lt;b&gt;Q1</span>");
+    report.assert_has("<p>Author: A &amp; `B`</p>");
 }
 
 #[test]
 fn title_without_html_is_usage_error() {
     let output = run(&cluster(1, "\n"), &["--title", "Q1"]);
     assert_eq!(output.status.code(), Some(2));
-    assert!(
-        String::from_utf8(output.stderr)
-            .unwrap()
-            .contains("-o report.html")
-    );
+    String::from_utf8(output.stderr)
+        .unwrap()
+        .assert_has("-o report.html");
 }

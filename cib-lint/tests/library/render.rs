@@ -10,6 +10,7 @@ use cib_lint::{Config, Linter, Review};
 use cib_model::{SourceFile, Span};
 use cib_rules::finding::Finding;
 use cib_rules::{Area, Category, Context, Fix, Rule, Safety, Severity, Subject};
+use cib_tests::text::Assertions as _;
 use serde_json::Value;
 
 /// A rule that reports repeated nvpair ids, with a label and a related location.
@@ -255,7 +256,7 @@ fn text_output_is_short_and_printable() {
                     .all(|line| line.chars().all(cib_model::text::is_printable)),
                 "{text}"
             );
-            assert!(!text.contains("MARKER"), "{text}");
+            text.assert_lacks("MARKER");
         }
     }
 }
@@ -333,11 +334,8 @@ fn every_format_but_concise_offers_the_fix() {
     );
     assert_eq!(concise(&review).lines().count(), 2);
     let shown = fancy(source, &review);
-    assert!(shown.starts_with("warning[odd-value]: [*] "), "{shown}");
-    assert!(
-        shown.contains("\n1 finding has a fix [*]. Preview with `--diff --unsafe-fixes`,"),
-        "{shown}"
-    );
+    shown.assert_starts("warning[odd-value]: [*] ");
+    shown.assert_has("\n1 finding has a fix [*]. Preview with `--diff --unsafe-fixes`,");
 }
 
 #[test]
@@ -385,7 +383,7 @@ fn github_line_hashes_are_stable_and_skip_secrets() {
         let found = before.iter().find(|(id, _)| id.contains(rule));
         found.unwrap().1.clone()
     };
-    assert!(hash("odd-value").as_str().unwrap().ends_with(":1"));
+    hash("odd-value").as_str().unwrap().assert_ends(":1");
     assert_eq!(hash("id-twice"), Value::Null);
     let moved = format!("<!-- moved -->\n{}", crm_config(&body.concat()));
     assert_eq!(prints(&moved), before);
@@ -435,7 +433,7 @@ fn omits_lines_between_distant_locations() {
         "",
     ];
     let expected = expected.join("\n");
-    assert!(shown.starts_with(&expected), "{shown}");
+    shown.assert_starts(&expected);
 }
 
 #[test]
@@ -444,7 +442,7 @@ fn clean_report_states_no_problems() {
     let shown = fancy(source, &review);
     let last_line =
         "\nNo errors or warnings in cibs/a b.xml, but none of the four checks was made.\n";
-    assert!(shown.ends_with(last_line), "{shown}");
+    shown.assert_ends(last_line);
     assert_eq!(concise(&review), "");
     assert_eq!(json(&review)["findings"], Value::Array(Vec::new()));
 }

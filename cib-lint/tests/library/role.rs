@@ -13,6 +13,7 @@ use cib_lint::{Config, Linter, Report, Severity};
 use cib_model::SourceFile;
 use cib_model::input::Translation;
 use cib_model::secrets::masked_text;
+use cib_tests::text::Assertions as _;
 
 const NAME: &str = "ha_cluster_cluster_name: test\n";
 const NO_FENCING: &str =
@@ -276,7 +277,7 @@ fn hides_passwords_and_vault_values() {
         assert!(report.findings().next().is_some());
         assert!(!format!("{report:?}").contains("hunter2"), "{pair}");
     }
-    assert!(masked_text(&fixture("web.yml")).contains("- {name: username, value: fencer}"));
+    masked_text(&fixture("web.yml")).assert_has("- {name: username, value: fencer}");
 }
 
 #[test]
@@ -318,5 +319,5 @@ fn comment_allows_findings_in_the_next_item() {
 fn help_has_no_pcs_command() {
     let report = lint(&[SourceFile::new("vars.yml", NO_FENCING)]);
     let help = report.findings().find_map(|it| it.help.as_deref());
-    assert!(!help.unwrap().contains("pcs"));
+    help.unwrap().assert_lacks("pcs");
 }

@@ -11,6 +11,7 @@ use cib_lint::fencing::FencingCheck;
 use cib_lint::{Cause, Config, CoreStatus, Gate, Linter, Outcome, Project, Review, SourceFile};
 use cib_model::diff::{DiffOptions, apply_script};
 use cib_model::{facts, parse};
+use cib_tests::text::Assertions as _;
 
 use crate::whole_cluster::{guide, problems, script};
 
@@ -338,8 +339,8 @@ fn suggests_the_policy_for_another_form_of_its_verb() {
             .remove(0)
             .1
     };
-    assert!(help("frozen").starts_with("did you mean `no-quorum-policy=freeze`?"));
-    assert!(help("stopped").starts_with("did you mean `no-quorum-policy=stop`?"));
+    help("frozen").assert_starts("did you mean `no-quorum-policy=freeze`?");
+    help("stopped").assert_starts("did you mean `no-quorum-policy=stop`?");
     assert_eq!(help("ignoring"), "remove `no-quorum-policy`");
     assert_eq!(help("free-for-all"), "remove `no-quorum-policy`");
 }

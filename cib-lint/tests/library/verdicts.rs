@@ -10,6 +10,7 @@ use std::fmt::Write as _;
 use cib_lint::fencing::{FencingCheck, Outcome as SplitOutcome};
 use cib_lint::{Config, CoreStatus, Fenceability, Linter, Outcome, Review, SourceFile};
 use cib_model::value::DateTime;
+use cib_tests::text::Assertions as _;
 
 use CoreStatus::{Failed, NotChecked, Passed};
 use Fenceability::{Broken, Disputed, Fenceable};
@@ -394,10 +395,8 @@ fn verdicts_display_and_results_serialize_without_secrets() {
         )
         .unwrap();
     let json = serde_json::to_string(&fixed).unwrap();
-    assert!(
-        json.contains("\"applied\"") && !json.contains("Hunter22"),
-        "{json}"
-    );
+    json.assert_has("\"applied\"");
+    json.assert_lacks("Hunter22");
 }
 
 #[test]
@@ -431,9 +430,9 @@ fn unlisted_node_is_named_without_a_secret() {
         let entries = check.not_checked.into_iter();
         entries.map(|entry| entry.message).collect::<String>()
     };
-    assert!(messages("n3").contains("the fencing of `n3`"));
+    messages("n3").assert_has("the fencing of `n3`");
 
     let pasted = messages("https://root:hunter2@host/");
-    assert!(pasted.contains("the fencing of `https://root:"), "{pasted}");
-    assert!(!pasted.contains("hunter2"), "{pasted}");
+    pasted.assert_has("the fencing of `https://root:");
+    pasted.assert_lacks("hunter2");
 }

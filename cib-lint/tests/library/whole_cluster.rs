@@ -10,6 +10,7 @@ use cib_lint::{Cause, Config, Linter, Project, Severity, SourceFile};
 use cib_model::diff::changes_between;
 use cib_model::input::Translation;
 use cib_model::{Cluster, parse};
+use cib_tests::text::Assertions as _;
 
 use crate::evidence::assert_assumes;
 
@@ -358,8 +359,8 @@ fn names_missing_push() {
     let steps = [SETUP, DISABLE, VIP, "pcs cluster cib new.xml\n", &on_copy].concat();
     let source = script(&[&steps, "crm_verify -x new.xml\nrm new.xml\n"]);
     assert_eq!(problems(&source), ["cib-never-pushed", "fencing-disabled"]);
-    assert!(help(&source, "cib-never-pushed").contains("pcs cluster cib-push new.xml --config"));
-    assert!(!help(&source, "fencing-disabled").contains("stonith-enabled=true"));
+    help(&source, "cib-never-pushed").assert_has("pcs cluster cib-push new.xml --config");
+    help(&source, "fencing-disabled").assert_lacks("stonith-enabled=true");
     assert!(is_one_configuration(&source));
     let pushed = script(&[&steps, "pcs cluster cib-push new.xml --config\n"]);
     assert_eq!(problems(&pushed), [""; 0]);
@@ -380,7 +381,7 @@ fn names_missing_push() {
 fn suggests_no_push_that_undoes_changes() {
     let on_copy = VIP.replace("pcs ", "pcs -f new.xml ");
     let source = script(&[SETUP, "pcs cluster cib new.xml\n", FENCE_ALL, &on_copy]);
-    assert!(help(&source, "cib-never-pushed").starts_with("save the copy after"));
+    help(&source, "cib-never-pushed").assert_starts("save the copy after");
 }
 
 #[test]
@@ -404,7 +405,7 @@ fn conditional_device_gets_no_command_that_enables_fencing() {
         FENCE_ALL,
         "fi\n",
     ]);
-    assert!(!help(&source, "fencing-disabled").contains("stonith-enabled=true"));
+    help(&source, "fencing-disabled").assert_lacks("stonith-enabled=true");
 }
 
 #[test]
@@ -426,8 +427,8 @@ fn suggests_unfenced_node_that_differs_in_one_letter() {
         let device = format!("pcs stonith create f fence_xvm pcmk_host_list={targets}\n");
         help(&script(&[&setup, &device, VIP]), "fence-target-unknown")
     };
-    assert!(help_for("qa-db1 qa-db2", "qs-db1,qa-db2").contains("did you mean `qa-db1`"));
-    assert!(!help_for("db-a db-b", "db-a,db-c").contains("did you mean"));
+    help_for("qa-db1 qa-db2", "qs-db1,qa-db2").assert_has("did you mean `qa-db1`");
+    help_for("db-a db-b", "db-a,db-c").assert_lacks("did you mean");
 }
 
 #[test]
@@ -479,7 +480,7 @@ fn variable_with_plain_uri_is_checked() {
     let report = Linter::new(Config::default())
         .review(&[with("qemu+ssh://root:Quagga7@kvm1/sytem")])
         .report;
-    assert!(!format!("{report:?}").contains("Quagga7"));
+    format!("{report:?}").assert_lacks("Quagga7");
 }
 
 #[test]

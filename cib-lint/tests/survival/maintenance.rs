@@ -7,6 +7,7 @@ use cib_tests::optimized::optimized;
 use cib_tests::run::{Invocation, RunOutput};
 use cib_tests::sample_size::{cluster_numbers, sample_or_full, sweep_size};
 use cib_tests::skip::skip_unless_required;
+use cib_tests::xml::ONLINE;
 
 use crate::cib_xml::{cib, lines};
 use crate::cluster::{BAN, Cluster, Node, SERVICE};
@@ -27,7 +28,6 @@ enum LastNode {
 }
 
 fn status(cluster: &Cluster, number: u64) -> String {
-    const ONLINE: &str = r#"in_ccm="true" crmd="online" join="member" expected="member""#;
     const LOST: &str = r#"in_ccm="false" crmd="offline" join="down" expected="member""#;
     const DOWN: &str = r#"in_ccm="false" crmd="offline" join="down" expected="down""#;
     let states = [

@@ -25,6 +25,7 @@ struct OldMeta {
     deprecated: String,
     removed: Option<String>,
     instead: Option<String>,
+    removal: Option<String>,
 }
 
 #[derive(Deserialize)]
@@ -64,6 +65,7 @@ struct Retired {
     removed: Option<String>,
     schema: Option<String>,
     instead: Option<String>,
+    removal: Option<String>,
     #[serde(default)]
     by_cluster: bool,
 }
@@ -80,13 +82,13 @@ fn write_old_meta(code: &mut String) -> Result<(), Box<dyn Error>> {
     for row in upgrade.meta {
         writeln!(
             code,
-            "    OldMeta {{ name: {:?}, of: MetaOf::{}, to: {:?}, deprecated: {}, removed: {}, instead: {:?} }},",
+            "    OldMeta {{ name: {:?}, of: MetaOf::{}, to: {:?}, deprecated: {}, removed: {}, instead: {} }},",
             row.name,
             variant_name(&row.of),
             row.to,
             version_code(&row.deprecated)?,
             optional_version_code(row.removed.as_deref())?,
-            row.instead,
+            instead_code(row.instead.as_deref(), row.removal.as_deref())?,
         )?;
     }
     writeln!(code, "];")?;
@@ -113,7 +115,7 @@ fn write_retired_names(code: &mut String) -> Result<(), Box<dyn Error>> {
         for row in rows {
             writeln!(
                 code,
-                "    Retired {{ name: {:?}, values: &{:?}, value_prefix: {:?}, to: {:?}, section: {:?}, new_value: {:?}, deprecated: {}, removed: {}, schema: {}, instead: {:?}, by_cluster: {} }},",
+                "    Retired {{ name: {:?}, values: &{:?}, value_prefix: {:?}, to: {:?}, section: {:?}, new_value: {:?}, deprecated: {}, removed: {}, schema: {}, instead: {}, by_cluster: {} }},",
                 row.name,
                 row.values,
                 row.value_prefix,
@@ -123,11 +125,22 @@ fn write_retired_names(code: &mut String) -> Result<(), Box<dyn Error>> {
                 optional_version_code(row.deprecated.as_deref())?,
                 optional_version_code(row.removed.as_deref())?,
                 optional_version_code(row.schema.as_deref())?,
-                row.instead,
+                instead_code(row.instead.as_deref(), row.removal.as_deref())?,
                 row.by_cluster,
             )?;
         }
         writeln!(code, "];")?;
     }
     Ok(())
+}
+
+fn instead_code(instead: Option<&str>, removal: Option<&str>) -> Result<String, Box<dyn Error>> {
+    match (instead, removal) {
+        (None, None) => Ok("None".to_owned()),
+        (Some(advice), None) => Ok(format!("Some(Instead::Replacement({advice:?}))")),
+        (None, Some(advice)) => Ok(format!("Some(Instead::Removal({advice:?}))")),
+        (Some(advice), Some(_)) => {
+            Err(format!("the entry with {advice:?} also has `removal`").into())
+        }
+    }
 }

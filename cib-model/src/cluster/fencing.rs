@@ -230,11 +230,6 @@ impl<'c> Cluster<'c> {
         self.devices.get(self.device_index_by_id(id)?)
     }
 
-    /// Returns the effective value of a fence device's parameter.
-    pub fn device_parameter(&self, device: &FenceDevice<'c>, name: &str) -> Option<Setting<'c>> {
-        self.parameter(&device.resource, name)
-    }
-
     /// Returns the devices that use `agent` and set `parameter`, each with the value.
     pub fn devices_with(
         &self,
@@ -245,14 +240,12 @@ impl<'c> Cluster<'c> {
             .devices
             .iter()
             .filter(move |device| device.agent() == agent);
-        devices.filter_map(move |device| Some((device, self.device_parameter(device, parameter)?)))
+        devices.filter_map(move |device| Some((device, device.parameter(parameter)?)))
     }
 
     /// Returns the first of several alternative parameters that the device sets.
     pub fn first_parameter(&self, device: &FenceDevice<'c>, names: &[&str]) -> Option<Setting<'c>> {
-        names
-            .iter()
-            .find_map(|name| self.device_parameter(device, name))
+        names.iter().find_map(|name| device.parameter(name))
     }
 
     /// Returns the `hypervisor_uri` of every device whose agent takes one. Hidden values are skipped, and conditional
@@ -346,7 +339,7 @@ impl<'c> Cluster<'c> {
     ) -> Option<(Duration, Duration)> {
         let (least, most) = self.fencing_delay(device, node)?;
         let waits = device.agent().starts_with("fence_");
-        if !waits || self.device_parameter(device, "delay").is_none() {
+        if !waits || device.parameter("delay").is_none() {
             return Some((least, most));
         }
         let (seconds, _) = self.agent_seconds(device, "delay")?;
@@ -383,6 +376,6 @@ impl<'c> Cluster<'c> {
         } else {
             "pcmk_delay_base"
         };
-        Some((self.device_parameter(device, name)?, most))
+        Some((device.parameter(name)?, most))
     }
 }

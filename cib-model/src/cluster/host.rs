@@ -72,7 +72,7 @@ impl<'c> Cluster<'c> {
 
     /// Returns a parameter that depends on no rule and has no placeholder.
     pub fn literal_parameter(&self, of: &ResolvedPrimitive<'c>, name: &str) -> Option<Setting<'c>> {
-        self.parameter(of, name).filter(|setting| {
+        of.parameter(name).filter(|setting| {
             !setting.conditional
                 && !setting.is_hidden()
                 && !placeholder::is_unknown(setting.value.as_str())
@@ -141,7 +141,7 @@ impl<'c> Cluster<'c> {
             .into_iter()
             .find_map(|(runs, access)| runs.then_some(access));
         let groups = self.primitives().iter().filter_map(|resource| {
-            let value = |name| self.parameter(resource, name).map(|it| it.value.as_str());
+            let value = |name| resource.parameter(name).map(|it| it.value.as_str());
             let tag = || VolumeAccess::Tag(value("tag").unwrap_or("pacemaker"));
             let (name, access) = if resource.is_agent("ocf", None, "LVM-activate") {
                 let access = match self
@@ -157,8 +157,7 @@ impl<'c> Cluster<'c> {
                 };
                 ("vgname", access)
             } else if resource.is_agent("ocf", None, "LVM") {
-                let is_exclusive =
-                    read::<Boolean>(self.parameter(resource, "exclusive")) == Some(true);
+                let is_exclusive = read::<Boolean>(resource.parameter("exclusive")) == Some(true);
                 (
                     "volgrpname",
                     locks
@@ -199,7 +198,7 @@ impl<'c> Cluster<'c> {
         for group in self
             .volume_groups()
             .iter()
-            .filter(|it| self.parameter(it.resource, "lvname").is_none())
+            .filter(|it| it.resource.parameter("lvname").is_none())
         {
             storage.groups.insert(
                 group.name.value.as_str(),

@@ -35,12 +35,12 @@ fn replication_states<'c>(
     Some(states.filter_map(move |state| {
         if state
             .unless
-            .is_some_and(|name| cluster.parameter(primitive, name).is_some())
+            .is_some_and(|name| primitive.parameter(name).is_some())
         {
             return None;
         }
 
-        let sid = text(cluster.parameter(primitive, "SID")).to_ascii_lowercase();
+        let sid = text(primitive.parameter("SID")).to_ascii_lowercase();
         let site = text(cluster.recorded_attribute(node, &format!("hana_{sid}_site")));
         let name = state
             .attribute
@@ -62,7 +62,7 @@ pub fn doubtful_drbd_score(cluster: &Cluster<'_>, id: &str, node: &str) -> Optio
         return None;
     }
 
-    let scale = cluster.parameter(primitive, "adjust_master_score");
+    let scale = primitive.parameter("adjust_master_score");
     let scale = scale.map_or(default_drbd_scores(), |setting| setting.value.as_str());
     let scale: Vec<_> = scale
         .split_whitespace()

@@ -384,11 +384,6 @@ impl<'c> ResolvedPrimitive<'c> {
 
 /// # Primitives: effective settings
 impl<'c> Cluster<'c> {
-    /// Returns the effective value of a primitive's agent parameter.
-    pub fn parameter(&self, of: &ResolvedPrimitive<'c>, name: &str) -> Option<Setting<'c>> {
-        of.parameter(name)
-    }
-
     /// Returns every value of a parameter that may take effect. There can be several if attribute sets have rules.
     pub fn possible_parameters(&self, of: &ResolvedPrimitive<'c>, name: &str) -> Vec<Setting<'c>> {
         of.parameters.get_all(name).collect()

@@ -19,8 +19,8 @@ fn with_ip(source: &SourceFile, value: &str) -> Vec<String> {
     let cluster = Cluster::new(&parsed, None);
     let primitives = cluster.primitives().iter();
     let matching = primitives.filter(|primitive| {
-        cluster
-            .parameter(primitive, "ip")
+        primitive
+            .parameter("ip")
             .is_some_and(|ip| ip.value.as_str() == value)
     });
     matching
@@ -53,7 +53,7 @@ fn equal_edits_apply_once_and_different_ones_fail() {
         let apply = |values: [&str; 2]| {
             let mut edits = cluster.edits();
             for (primitive, value) in cluster.primitives().iter().zip(values) {
-                edits.set(cluster.parameter(primitive, "ip").unwrap().value, value);
+                edits.set(primitive.parameter("ip").unwrap().value, value);
             }
             edits.apply()
         };

@@ -292,7 +292,7 @@ fn similar_by_parameters(
     primitive: &ResolvedPrimitive<'_>,
 ) -> Option<AgentSuggestion> {
     let device = cluster.fence_device(primitive.id())?;
-    let settings = cluster.parameters_of(device);
+    let settings = device.parameters();
     let mut names: Vec<_> = settings.iter().map(|setting| setting.name).collect();
     names.retain(|name| !name.starts_with("pcmk_"));
     let similar = similar_fence_agents(device.agent(), &names);

@@ -46,10 +46,7 @@ impl CoreParts {
                 .iter()
                 .chain(&primitive.meta_attributes);
             // A template, a clone or a shared set can have further parameters.
-            let given = cluster
-                .parameters_of(device)
-                .into_iter()
-                .map(|setting| setting.pair);
+            let given = device.parameters().iter().map(|setting| setting.pair);
             for pair in sets.flat_map(|set| &set.pairs).chain(given) {
                 if is_meant_for_connection(device, pair) {
                     insert(&mut parts.pairs, pair.place.whole, CoreCheck::Connections);

@@ -31,7 +31,7 @@ impl<'c> Diagnoses<'c> {
         let names = node_names(cluster);
 
         for device in cluster.fence_devices() {
-            let settings = cluster.parameters_of(device).into_iter();
+            let settings = device.parameters().iter().copied();
             for list in settings.filter_map(|setting| MalformedList::new(cluster, device, setting))
             {
                 if list.mistake != Mistake::UpperCase {

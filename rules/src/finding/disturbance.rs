@@ -122,7 +122,7 @@ fn is_in_definition(device: &FenceDevice<'_>, span: Span) -> bool {
 fn describe_edit<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>, span: Span) -> String {
     let id = quote_value(device.id());
     let effect = format!("editing {id} restarts all services, because it unfences the nodes");
-    let disks = cluster.device_parameter(device, "devices");
+    let disks = device.parameter("devices");
     if uses_reservations(device)
         && disks.is_some_and(|disks| disks.value.span().contains(span))
         && let Some(command) = describe_scsi_update(cluster)

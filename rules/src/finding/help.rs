@@ -26,6 +26,8 @@ pub struct Help {
     remark: Option<usize>,
     /// Whether the last step has a condition, which also covers what [follows from it](Self::then).
     is_conditional: bool,
+    /// Whether it asks the user something, such as "did you mean `two_node`?".
+    is_question: bool,
 }
 
 /// A [`Help`] with enough steps for a numbered list.
@@ -58,6 +60,24 @@ impl Help {
     /// Starts a help with the word "first", which a list does not need.
     pub fn first(steps: impl Into<Self>) -> Self {
         steps.into().shifted("first ")
+    }
+
+    /// Creates a help that asks, because the remedy is a guess.
+    pub fn question(text: impl Into<String>) -> Self {
+        Self {
+            is_question: true,
+            ..Self::from(text)
+        }
+    }
+
+    /// Puts steps before this help. A question follows them without "then", because it is no step.
+    #[must_use]
+    pub fn after(self, steps: Self) -> Self {
+        if self.is_question {
+            steps.join("; ", self)
+        } else {
+            steps.then(self.without_first())
+        }
     }
 
     /// Makes all steps one, which applies only on a condition that it states. Numbered, they would seem to apply always.
@@ -150,8 +170,7 @@ impl Help {
     }
 
     /// Removes a leading "first", so that other steps can come before.
-    #[must_use]
-    pub fn without_first(mut self) -> Self {
+    fn without_first(mut self) -> Self {
         const FIRST: &str = "first ";
         if self.starts_with(FIRST) {
             self.text.drain(..FIRST.len());
@@ -215,6 +234,7 @@ impl<T: Into<String>> From<T> for Help {
             steps: Vec::from_iter(std::iter::once(0..text.len())),
             remark: None,
             is_conditional: false,
+            is_question: false,
             text,
         }
     }

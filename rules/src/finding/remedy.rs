@@ -5,6 +5,7 @@ use std::iter::{once, successors};
 use cib_model::Cluster;
 use cib_model::change::{Change, ChangeTarget, Commands};
 use cib_model::cib::{Attr, NvPair, Setting};
+use cib_model::facts::Instead;
 use cib_model::input::FileId;
 use cib_model::internal::fix_edits;
 use cib_model::text::{Edit, prose_list, quote_value, truncated_list};
@@ -56,12 +57,12 @@ impl Finding {
         ))
     }
 
-    /// Sets the help for a setting that its fix only removes. `instead` is what the user must do first, if anything.
+    /// Sets the help for a setting that its fix only removes.
     #[must_use]
-    pub(crate) fn removal_help(self, name: &str, instead: Option<&str>) -> Self {
+    pub(crate) fn removal_help(self, name: &str, instead: Option<Instead>) -> Self {
         match instead {
-            Some(removal) if removal.starts_with("remove ") => self.help(removal),
-            Some(first) => self
+            Some(Instead::Removal(advice)) => self.help(advice),
+            Some(Instead::Replacement(first)) => self
                 .help(format!("{first}; then remove {}", quote_value(name)))
                 .after_first_step(true),
             None => self.help(format!("remove {}", quote_value(name))),
@@ -140,32 +141,37 @@ impl Finding {
     }
 
     /// Turns the changes into a fix, if they are meant as one and the document has the elements for them.
-    pub(crate) fn derive_fix(&mut self, commands: &Commands<'_, '_>) {
+    pub(crate) fn derive_fix(&mut self, cluster: &Cluster<'_>, commands: &Commands<'_, '_>) {
         let Some(safety) = self.safety_of_changes.take() else {
             return;
         };
-        self.fix = fix_edits(commands, &self.changes).map(|edits| Fix {
-            title: truncated_list(self.changes.iter().map(describe), MAX_DESCRIBED),
-            safety,
-            edits,
+        self.fix = fix_edits(commands, &self.changes).map(|edits| {
+            let resource = edited_resource(cluster, &edits);
+            let mut described = self.changes.iter().take(MAX_DESCRIBED);
+            Fix {
+                title: truncated_list(self.changes.iter().map(describe), MAX_DESCRIBED),
+                has_place_in_title: described
+                    .any(|change| is_described_with_place(change, resource)),
+                safety,
+                edits,
+            }
         });
     }
 
-    /// Adds the resource that a fix changes to its title, unless that names it.
+    /// Adds the resource that a fix changes to its title, unless that has a place.
     pub(crate) fn name_fixed_resource(&mut self, cluster: &Cluster<'_>) {
         if let Some(fix) = &mut self.fix
+            && !fix.has_place_in_title
             && self.primary.file == FileId::Cib
             && let Some(id) = edited_resource(cluster, &fix.edits)
-            && !fix.title.contains(&id)
-            && !fix.title.contains(" in `")
         {
-            fix.title.extend([" in ", &id]);
+            fix.title.extend([" in ", &quote_value(id)]);
         }
     }
 }
 
-/// Returns the quoted id of the innermost resource that has all edits.
-fn edited_resource(cluster: &Cluster<'_>, edits: &[Edit]) -> Option<String> {
+/// Returns the id of the innermost resource that has all edits.
+fn edited_resource<'c>(cluster: &Cluster<'c>, edits: &[Edit]) -> Option<&'c str> {
     let start = edits.first()?.span.start();
     let resources = cluster.resources();
     let before = resources.partition_point(|resource| resource.place().whole.start() < start);
@@ -177,7 +183,28 @@ fn edited_resource(cluster: &Cluster<'_>, edits: &[Edit]) -> Option<String> {
             .iter()
             .all(|edit| resource.place().whole.contains(edit.span))
     })?;
-    resource.id_attr().map(|id| quote_value(id.as_str()))
+    resource.id_attr().map(Attr::as_str)
+}
+
+/// Returns the resource or node that has a value.
+fn owner(target: &ChangeTarget) -> Option<&str> {
+    match target {
+        ChangeTarget::Parameters(id)
+        | ChangeTarget::MetaAttributes(id)
+        | ChangeTarget::Utilization(id)
+        | ChangeTarget::NodeAttributes(id) => Some(id),
+        _ => None,
+    }
+}
+
+/// Returns whether [`describe`] says where in the `edited` resource a change applies.
+fn is_described_with_place(change: &Change, edited: Option<&str>) -> bool {
+    match change {
+        Change::Value { among, .. } => owner(among).is_some(),
+        Change::Operation { .. } => true,
+        Change::Monitor { resource: id, .. } | Change::Attributes { id, .. } => edited == Some(id),
+        _ => false,
+    }
 }
 
 fn describe(change: &Change) -> String {
@@ -187,12 +214,9 @@ fn describe(change: &Change) -> String {
                 Some(value) => describe_setting(name, value),
                 None => format!("remove {}", quote_value(name)),
             };
-            match among {
-                ChangeTarget::Parameters(id)
-                | ChangeTarget::MetaAttributes(id)
-                | ChangeTarget::Utilization(id)
-                | ChangeTarget::NodeAttributes(id) => format!("{action} in {}", quote_value(id)),
-                _ => action,
+            match owner(among) {
+                Some(id) => format!("{action} in {}", quote_value(id)),
+                None => action,
             }
         }
         Change::Operation { id, name, value } => {

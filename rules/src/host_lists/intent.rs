@@ -71,7 +71,7 @@ pub fn node_of_copy<'v, 'c>(cluster: &'v Cluster<'c>, device: &FenceDevice<'c>) 
             && alike.next().is_none()
             && !device.id().contains(name)
             && node_of_domain(cluster, first, "").is_none()
-            && has_same_connection(cluster, [first, device])
+            && has_same_connection([first, device])
     };
     node_of_domain(cluster, device, "").or_else(|| match unlisted[..] {
         [only] if is_later_duplicate() => Some(&only.name),
@@ -80,9 +80,9 @@ pub fn node_of_copy<'v, 'c>(cluster: &'v Cluster<'c>, device: &FenceDevice<'c>) 
 }
 
 /// Returns whether two devices pass the same parameters to their agent, apart from a delay.
-fn has_same_connection<'c>(cluster: &Cluster<'c>, devices: [&FenceDevice<'c>; 2]) -> bool {
+fn has_same_connection(devices: [&FenceDevice<'_>; 2]) -> bool {
     let [one, other] = devices.map(|device| {
-        let settings = cluster.parameters_of(device).into_iter();
+        let settings = device.parameters().iter();
         let settings = settings
             .filter(|setting| !setting.name.starts_with("pcmk_") && setting.name != "delay");
         settings

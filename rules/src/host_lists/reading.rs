@@ -19,7 +19,7 @@ impl IntendedList {
     /// Returns `None` if Pacemaker and the agent find the entries of the device as they are written.
     pub fn of(cluster: &Cluster<'_>, device: &FenceDevice<'_>) -> Option<Self> {
         let read = |parameter| {
-            let setting = cluster.device_parameter(device, parameter)?;
+            let setting = device.parameter(parameter)?;
             let syntax = syntax_of(device, parameter).filter(|_| !setting.is_hidden())?;
             let text = setting.value.as_str();
             diagnose(cluster, device, syntax, text)

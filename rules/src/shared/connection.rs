@@ -33,7 +33,7 @@ pub(crate) fn report_defects(cx: &mut Context<'_>, kind: DefectKind) {
             let mut edits = cx.cluster.edits();
             edits.set_part(setting.value, &defect.range, replacement);
             let title = format!("use {} in `{}`", quote_value(replacement), setting.name);
-            finding = finding.fix(Fix::new(Safety::Unsafe, title, edits));
+            finding = finding.fix(Fix::new(Safety::Unsafe, title, edits).with_place_in_title());
         } else if defect.is_fatal {
             finding = finding.corrected_by_other_value(setting);
         }

@@ -51,7 +51,7 @@ pub(crate) fn move_metas_fix(
     }
     let them = if metas.len() > 1 { "them" } else { "it" };
     let title = format!("move {them} to the {} {}", to.kind(), quote_value(to.id()));
-    Some(Fix::new(Safety::Unsafe, title, edits))
+    Some(Fix::new(Safety::Unsafe, title, edits).with_place_in_title())
 }
 
 /// Returns whether a pair added to this set would apply unconditionally, and only to the set's owner.

@@ -41,7 +41,7 @@ pub(crate) fn misnamed_required_parameter<'c>(
     };
 
     let agent = primitive.known_agent()?;
-    let given = cluster.parameters_given_to(primitive).into_iter();
+    let given = primitive.parameters().iter();
     let mut unread: Vec<_> = given
         .map(|setting| setting.name)
         .filter(|name| primitive.reads(name) == Some(false) && !has_own_rule(primitive, name))
@@ -54,8 +54,8 @@ pub(crate) fn misnamed_required_parameter<'c>(
     let is_something_else = name.is_empty()
         || cluster.possible_login(primitive).is_some()
         || agent.meant_by(name).is_some()
-        || cluster
-            .parameter(primitive, name)
+        || primitive
+            .parameter(name)
             .is_some_and(|setting| equivalent(cluster, primitive, &setting).is_some())
         || facts::meta_attribute(name).is_some()
         || facts::former_meta_attribute(name).is_some()

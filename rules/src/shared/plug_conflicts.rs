@@ -101,7 +101,7 @@ fn finding<'c>(
             "remove `{name}` and map each node to its plug in `pcmk_host_map`, which works in every release"
         ),
     };
-    let message = message(cluster, device, conflict, when);
+    let message = message(device, conflict, when);
     let finding = Finding::for_device(device, conflict.setting.value.span(), message)
         .classified_as(CoreCheck::Fencing, effect);
     let finding = match address_help(cluster, device, conflict.setting.name) {
@@ -118,12 +118,7 @@ fn finding<'c>(
     }
 }
 
-fn message<'c>(
-    cluster: &Cluster<'c>,
-    device: &FenceDevice<'c>,
-    conflict: &PlugConflict<'c>,
-    when: &str,
-) -> String {
+fn message<'c>(device: &FenceDevice<'c>, conflict: &PlugConflict<'c>, when: &str) -> String {
     let id = quote_value(device.id());
     let name = conflict.setting.name;
     let other = conflict.other;
@@ -138,7 +133,7 @@ fn message<'c>(
         );
     }
 
-    let cause = match cluster.device_parameter(device, other) {
+    let cause = match device.parameter(other) {
         Some(_) => format!("it also sets `{other}`"),
         None => format!("the fencer passes the target as `{other}`"),
     };
@@ -185,7 +180,7 @@ fn move_into_map<'c>(
         )),
     }
 
-    for setting in cluster.parameters_of(device) {
+    for setting in device.parameters() {
         let value = setting.value.as_str();
         let is_plug = names.contains(&setting.name) || setting.name == conflict.setting.name;
         if is_plug && value != plug {

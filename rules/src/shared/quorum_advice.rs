@@ -1,6 +1,7 @@
 //! Completes advice about quorum that depends on the number of nodes that remain.
 
 use cib_model::Cluster;
+use cib_model::cluster::FenceDevice;
 use cib_model::text::{prose_list, quote_value};
 use cib_model::value::{Duration, Scalar as _, Timeout};
 
@@ -80,10 +81,8 @@ pub(crate) fn unless_entries_are_stale(
 pub(crate) fn lacks_delay(cluster: &Cluster<'_>) -> bool {
     const DELAYS: [&str; 3] = ["pcmk_delay_base", "pcmk_delay_max", "delay"];
     let devices = cluster.fence_devices();
-    let has_delay = |device| {
-        let mut settings = DELAYS
-            .iter()
-            .filter_map(|name| cluster.device_parameter(device, name));
+    let has_delay = |device: &FenceDevice<'_>| {
+        let mut settings = DELAYS.iter().filter_map(|name| device.parameter(name));
         settings.any(|setting| Timeout::read(setting.value.as_str()) != Ok(Duration::ZERO))
     };
     cluster.split_of_two().is_some() && !devices.is_empty() && !devices.iter().any(has_delay)

@@ -39,7 +39,7 @@ pub(crate) fn equivalent<'c>(
 
     let agent = device.known_agent()?;
     let knows = |name: &str| agent.parameter(name).is_some();
-    let is_set = |name: &str| cluster.parameter(device, name).is_some();
+    let is_set = |name: &str| device.parameter(name).is_some();
     let manual = |advice: &str| Some(Equivalent::Manual(advice.to_owned()));
     let value = setting.value.as_str();
     match setting.name {

@@ -15,6 +15,7 @@ use cib_model::text::Compression;
 use cib_model::value::{Date, Duration, Scalar as _, Timeout};
 use cib_model::xml::xpath_steps;
 use cib_model::{Cib, SourceFile, Version, parse};
+use cib_tests::lint::ReportOnly as _;
 
 /// Separates the files of a cluster. It is the ASCII record separator, which none of them contains.
 pub const FILE_SEPARATOR: u8 = 0x1e;

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 use std::{fs, io};
 
+use cib_tests::lint::ReportOnly as _;
 use cib_fuzz::promises::FILE_SEPARATOR;
 use cib_lint::{Config, Linter, Safety};
 use cib_model::SourceFile;

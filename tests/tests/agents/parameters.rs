@@ -11,8 +11,10 @@ use cib_model::facts::{self, Agent, ReadBoolean};
 use cib_model::{Cluster, SourceFile, parse};
 use cib_rules::{Example, find};
 use cib_tests::cases;
+use cib_tests::lint::ReportOnly as _;
 use cib_tests::run::{Invocation, RunOutput};
 use cib_tests::skip::{announce, assert_ignored, require};
+use cib_tests::text::Assertions as _;
 use cib_tests::tools::Tool;
 
 const AGENTS: &str = "/usr/lib/ocf/resource.d/heartbeat";
@@ -62,7 +64,7 @@ fn only_resource(xml: &str) -> (String, BTreeMap<String, String>) {
     let parsed = parse(&source).unwrap();
     let cluster = Cluster::new(&parsed, None);
     let primitive = &cluster.primitives()[0];
-    let settings = cluster.parameters_given_to(primitive);
+    let settings = primitive.parameters();
     let pairs = settings.iter();
     let pairs = pairs.map(|it| (it.name.to_owned(), it.value.as_str().to_owned()));
     (primitive.agent_name(), pairs.collect())
@@ -162,7 +164,7 @@ fn last_of_two_parameter_aliases_wins() {
     for order in [[new, old], [old, new]] {
         assert_eq!(ipmitool.run_agent(order).code, 0);
         let told = ipmitool.recorded_arguments();
-        assert!(told.contains(&format!("-H {} ", order[1].1)), "{told}");
+        told.assert_has(&format!("-H {} ", order[1].1));
     }
 }
 

@@ -4,6 +4,7 @@
 
 use cib_lint::{Config, Linter, Severity};
 use cib_model::SourceFile;
+use cib_tests::lint::ReportOnly as _;
 use cib_tests::run::Invocation;
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;

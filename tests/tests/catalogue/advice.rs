@@ -5,7 +5,9 @@
 use cib_lint::{Config, Linter, Report, Severity};
 use cib_model::SourceFile;
 use cib_tests::cases;
+use cib_tests::lint::ReportOnly as _;
 use cib_tests::remedy::reloads_quorum_aid;
+use cib_tests::text::Assertions as _;
 
 /// A cluster of two nodes, healthy but for a second fencing level.
 const CIB: &str = r#"<cib validate-with="pacemaker-3.9" crm_feature_set="3.16.2" admin_epoch="0" epoch="1" num_updates="0"><configuration>
@@ -390,7 +392,7 @@ fn diskless_sbd_without_cib_gets_no_two_node() {
             .find(|it| it.rule.id == "two-node-missing")
             .unwrap();
         let help = finding.help.as_deref().unwrap();
-        assert!(help.starts_with(advice), "{help}");
+        help.assert_starts(advice);
     }
 }
 
@@ -425,10 +427,7 @@ fn leftover_node_gets_no_device_and_no_vote() {
     let report = lint(&[leftover]);
     for finding in report.findings().filter(|it| it.subject.id == "old") {
         let help = finding.help.as_deref().unwrap();
-        assert!(
-            help.starts_with("remove the node with `crm_node --force --remove old`"),
-            "{help}"
-        );
+        help.assert_starts("remove the node with `crm_node --force --remove old`");
     }
     assert!(
         report

@@ -9,6 +9,7 @@ use std::path::{Path, PathBuf};
 
 use cib_lint::{Config, Linter, Report};
 use cib_model::SourceFile;
+use cib_tests::lint::ReportOnly as _;
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 

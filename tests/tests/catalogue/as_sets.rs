@@ -6,6 +6,7 @@ use std::fmt::Write as _;
 use cib_model::SourceFile;
 use cib_rules::{ALL, Area, Example, Rule, Severity};
 use cib_tests::cases::{self, unmark};
+use cib_tests::lint::ReportOnly as _;
 use roxmltree::{Document, Node};
 
 use crate::examples::linter;

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use cib_lint::{Config, Linter, RuleSelector, Safety};
 use cib_model::{Cib, SourceFile, Version, parse};
 use cib_tests::corpus::{self, CorpusFile};
+use cib_tests::lint::ReportOnly as _;
 
 /// The files in which the verification holds a fix back, because it predicts an outage or a worse finding, or
 /// cannot rule one out.

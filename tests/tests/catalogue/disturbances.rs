@@ -2,6 +2,8 @@
 
 use cib_lint::{Config, Linter, ReportedFinding};
 use cib_model::SourceFile;
+use cib_tests::lint::ReportOnly as _;
+use cib_tests::text::Assertions as _;
 
 use crate::safe_steps::helps;
 
@@ -28,15 +30,11 @@ fn help_for_device(rule: &str, options: &str, device: &str) -> String {
 fn editing_an_unfencing_device_restarts_services() {
     let device = "fence_scsi params devices=/dev/sdb pcmk_host_list=a meta provides=unfencing";
     let disk = help_for_device("fence-disk-name-unstable", "", device);
-    assert!(
-        disk.contains(RESTARTS) && disk.contains("update-scsi-devices"),
-        "{disk}"
-    );
+    disk.assert_has(RESTARTS);
+    disk.assert_has("update-scsi-devices");
     let node = help_for_device("node-without-fencing", "", device);
-    assert!(
-        node.contains(RESTARTS) && !node.contains("update-scsi-devices"),
-        "{node}"
-    );
+    node.assert_has(RESTARTS);
+    node.assert_lacks("update-scsi-devices");
 }
 
 #[test]
@@ -54,7 +52,7 @@ fn edit_of_unfencing_device_precedes_enabling_fencing() {
             comes_first,
             "{help}"
         );
-        assert!(!help.contains("editing `f`"), "{help}");
+        help.assert_lacks("editing `f`");
     }
 }
 
@@ -85,7 +83,7 @@ fn scsi_update_is_promised_only_where_it_works() {
             pcs,
             "{release}: {help}"
         );
-        assert!(help.contains(RESTARTS), "{help}");
+        help.assert_has(RESTARTS);
     }
 }
 
@@ -109,7 +107,7 @@ fn other_edits_restart_nothing() {
             &format!("{scsi}\nlocation ban f -inf: a"),
         ),
     ] {
-        assert!(!help.contains(RESTARTS), "{help}");
+        help.assert_lacks(RESTARTS);
     }
 }
 
@@ -118,7 +116,7 @@ fn new_unfencing_is_mentioned_once() {
     const RULE: &str = "fence-device-never-unfences";
     let xml = r#"<resources><primitive id="f" class="stonith" type="fence_scsi"/></resources>"#;
     let help = finding(RULE, "cib.xml", xml).unwrap().help.unwrap();
-    assert!(help.contains(RESTARTS), "{help}");
+    help.assert_has(RESTARTS);
 
     let device = "fence_scsi params pcmk_host_list=\"a b\"\nprimitive web systemd:nginx";
     let with_command = help_for_device(RULE, "", device);
@@ -162,10 +160,7 @@ fn enabling_fencing_names_the_node_with_a_failed_stop() {
 fn withheld_command_names_the_hidden_problem() {
     let device = "fence_scsi params devices=/dev/mapper/data pcmk_host_list=\"a b\"";
     let help = help_for_device("fencing-disabled", "stonith-enabled=false", device);
-    assert!(
-        help.contains("`f` is missing `provides=unfencing`"),
-        "{help}"
-    );
+    help.assert_has("`f` is missing `provides=unfencing`");
 }
 
 #[test]
@@ -194,7 +189,7 @@ primitive old stonith:fence_xvm params pcmk_host_map=a:vm1 meta target-role=";
             .unwrap()
             .help
             .unwrap();
-        assert!(help.starts_with(start), "{help}");
+        help.assert_starts(start);
     }
 }
 
@@ -218,9 +213,9 @@ fn shared_hypervisor_names_each_node_at_risk() {
         .unwrap()
         .message
     };
-    assert!(message(&device("b", "kvm2")).starts_with("`a` and `b` cannot be fenced"));
+    message(&device("b", "kvm2")).assert_starts("`a` and `b` cannot be fenced");
     let with_bmc = "primitive f-b stonith:fence_ipmilan params ip=192.0.2.2 username=u password=p pcmk_host_list=b\n";
-    assert!(message(with_bmc).starts_with("`a` cannot be fenced"));
+    message(with_bmc).assert_starts("`a` cannot be fenced");
 }
 
 #[test]

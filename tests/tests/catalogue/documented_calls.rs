@@ -110,6 +110,7 @@ fn a_program_assigns_to_config_and_gate() {
         rule: cib_rules::find("node-without-fencing").unwrap(),
         subject: "b".parse().unwrap(),
         reason: "a test machine".to_owned(),
+        expires: None,
         place: None,
     });
     let review = Linter::new(config).review(&fencing("a"));

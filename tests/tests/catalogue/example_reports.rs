@@ -6,6 +6,7 @@ use cib_lint::{Report, ReportedFinding};
 use cib_model::SourceFile;
 use cib_rules::{ALL, Example};
 use cib_tests::cases::{self, unmark};
+use cib_tests::lint::ReportOnly as _;
 
 use crate::examples::linter;
 

@@ -7,8 +7,10 @@ use cib_lint::{Config, Linter, Report, ReportedFix, RuleSelector, Safety};
 use cib_model::{SourceFile, Span, facts, parse};
 use cib_rules::{ALL, Area, Example, Rule, Severity};
 use cib_tests::cases::{self, unmark, whole_document};
+use cib_tests::lint::ReportOnly as _;
 use cib_tests::sample_size::in_turn;
 use cib_tests::skip::require;
+use cib_tests::text::Assertions as _;
 use cib_tests::tools::{self, Tool};
 
 use crate::example_reports;
@@ -155,7 +157,7 @@ fn advises_removing_meta_attribute_that_clone_overrides() {
         let example = example.unwrap();
         let report = lint(rule, example, &with_prefix(example, "").sources);
         let finding = report.findings().next().unwrap();
-        assert!(finding.message.ends_with(why), "{}", finding.message);
+        finding.message.assert_ends(why);
         assert_eq!(finding.help.as_deref(), Some(help));
     }
 }

@@ -2,6 +2,7 @@
 
 use cib_lint::{Config, CoreStatus, Linter, Review, Severity};
 use cib_model::{SourceFile, facts};
+use cib_tests::text::Assertions as _;
 
 const PAIR: &str = "node 1: n1\nnode 2: n2\n";
 const OPTIONS: &str =
@@ -80,19 +81,15 @@ fn new_migrating_guest_needs_all_hypervisors() {
         ),
     ] {
         let missing = review(&migrating(prefix, "n1 n2"));
-        assert!(
-            help(&missing, "node-without-fencing")
-                .unwrap()
-                .contains(advice)
-        );
+        help(&missing, "node-without-fencing")
+            .unwrap()
+            .assert_has(advice);
         assert_eq!(help(&missing, "missing-counts-as-off"), None);
 
         let on_one_device = review(&migrating(prefix, "n1 n2 n3"));
-        assert!(
-            help(&on_one_device, "missing-counts-as-off")
-                .unwrap()
-                .contains(advice)
-        );
+        help(&on_one_device, "missing-counts-as-off")
+            .unwrap()
+            .assert_has(advice);
         assert_ne!(fencing(&on_one_device), CoreStatus::Passed);
     }
 }
@@ -105,21 +102,17 @@ fn level_of_several_hypervisors_keeps_its_off_action() {
         )
     };
     let alone = review(&device("kvm1"));
-    assert!(
-        help(&alone, "libvirt-off-unverified")
-            .unwrap()
-            .contains("remove `pcmk_reboot_action`")
-    );
+    help(&alone, "libvirt-off-unverified")
+        .unwrap()
+        .assert_has("remove `pcmk_reboot_action`");
     let together = review(&format!(
         "{}\n{}\nfencing_topology kvm1,kvm2",
         device("kvm1"),
         device("kvm2")
     ));
-    assert!(
-        help(&together, "libvirt-off-unverified")
-            .unwrap()
-            .contains("keep `pcmk_reboot_action`")
-    );
+    help(&together, "libvirt-off-unverified")
+        .unwrap()
+        .assert_has("keep `pcmk_reboot_action`");
 }
 
 #[test]
@@ -217,14 +210,12 @@ fn ssh_agent_depends_on_its_target() {
     let checks =
         review(r#"primitive st stonith:external/ssh params hostlist="n1 n2""#).core_checks();
     assert_eq!(checks[1].outcome.status, CoreStatus::NotChecked);
-    assert!(
-        checks[2]
-            .outcome
-            .reason
-            .as_ref()
-            .unwrap()
-            .contains("connects only to the nodes")
-    );
+    checks[2]
+        .outcome
+        .reason
+        .as_ref()
+        .unwrap()
+        .assert_has("connects only to the nodes");
 }
 
 #[test]
@@ -232,11 +223,9 @@ fn user_is_renamed_instead_of_removed() {
     let review = review(
         "primitive f stonith:fence_ipmilan params ip=192.0.2.1 user=admin pcmk_host_list=n1",
     );
-    assert!(
-        help(&review, "parameter-unknown")
-            .unwrap()
-            .starts_with("rename `user` to `username`")
-    );
+    help(&review, "parameter-unknown")
+        .unwrap()
+        .assert_starts("rename `user` to `username`");
 }
 
 #[test]
@@ -252,6 +241,6 @@ colocation apart {score}: b a\nrsc_defaults resource-stickiness=10000"
             .filter(|it| it.rule.id == "colocation-outweighed");
         findings.filter_map(|it| it.help.clone()).collect()
     };
-    assert!(helps(-5000)[0].ends_with("stickiness of 10000, such as `-20000`"));
+    helps(-5000)[0].assert_ends("stickiness of 10000, such as `-20000`");
     assert_eq!(helps(-20000), [""; 0]);
 }

@@ -6,6 +6,8 @@ use cib_lint::{Config, Linter, Safety};
 use cib_model::SourceFile;
 use cib_rules::{ALL, Area, Example};
 use cib_tests::cases::{self, unmark, whole_document};
+use cib_tests::lint::ReportOnly as _;
+use cib_tests::text::Assertions as _;
 
 use crate::examples::config;
 use crate::safe_steps::corosync_conf;
@@ -50,7 +52,7 @@ fn two_node_comes_after_working_fencing() {
         (pair("qemu:///system"), for_b),
     ] {
         let help = help("two-node-missing", Some(&crm), &corosync_conf("", ""));
-        assert!(help.starts_with(start), "{help}");
+        help.assert_starts(start);
     }
 }
 
@@ -61,7 +63,7 @@ fn missing_quorum_alone_needs_no_first_step() {
     let without_provider = conf.replace("provider: corosync_votequorum", "");
     for conf in [conf, without_provider] {
         let help = help("two-node-missing", Some(&crm), &conf);
-        assert!(help.starts_with("set `two_node: 1`"), "{help}");
+        help.assert_starts("set `two_node: 1`");
     }
 }
 
@@ -69,7 +71,7 @@ fn missing_quorum_alone_needs_no_first_step() {
 fn corosync_conf_alone_gets_a_short_condition() {
     let help = help("two-node-missing", None, &corosync_conf("", ""));
     let start = "first make sure that fencing works; then set `two_node: 1`";
-    assert!(help.starts_with(start), "{help}");
+    help.assert_starts(start);
 }
 
 #[test]
@@ -194,7 +196,7 @@ fn new_node_gets_its_device_first_and_keeps_it() {
         (&prepared, "start the cluster"),
     ] {
         let help = help("corosync-node-not-in-cib", Some(crm), &conf);
-        assert!(help.starts_with(start), "{help}");
+        help.assert_starts(start);
     }
 
     for rule in ["fence-target-unknown", "location-node-unknown"] {
@@ -231,7 +233,7 @@ fn removing_a_third_node_needs_fencing_for_the_pair() {
     };
     for (targets, needs_step) in [("a c", true), ("a b", false)] {
         let help = unseen(targets);
-        assert!(help.contains("two_node"), "{help}");
+        help.assert_has("two_node");
         assert_eq!(
             help.contains("first make fencing work"),
             needs_step,
@@ -268,10 +270,8 @@ fn node_without_quorum_first_looks_at_its_lost_peer() {
 <node_state id="2" uname="b" in_ccm="false" crmd="offline" join="down" expected="{expected}"/></status></cib>"#
         );
         let help = help("two-node-missing", Some(&cib), &corosync_conf("", ""));
-        assert!(
-            help.starts_with(start) && !help.contains("at once"),
-            "{help}"
-        );
+        help.assert_starts(start);
+        help.assert_lacks("at once");
     }
 }
 

@@ -6,8 +6,10 @@ use std::path::Path;
 use cib_lint::{Config, Linter};
 use cib_model::SourceFile;
 use cib_tests::cib_file::CibFile;
+use cib_tests::lint::ReportOnly as _;
 use cib_tests::run::Invocation;
 use cib_tests::skip::require;
+use cib_tests::text::Assertions as _;
 use cib_tests::tools::Tool;
 
 /// The rules that compare operations and meta-attributes with the agent's recommendations and capabilities.
@@ -106,6 +108,6 @@ fn pcs_default_operations_have_no_findings() {
         assert_eq!(ran.code, 0, "{line}: {ran:?}");
     }
     let text = file.text().unwrap();
-    assert!(text.contains(r#"type="IPaddr2""#));
+    text.assert_has(r#"type="IPaddr2""#);
     assert_eq!(agent_findings("pcs", text), Vec::<String>::new());
 }

@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 
 use cib_lint::{Config, Linter, Safety, Severity};
 use cib_model::{Cluster, SourceFile, parse};
+use cib_tests::lint::ReportOnly as _;
 
 /// The expected warnings and errors: the file, the rule, and why the finding is correct.
 const EXPECTED_FINDINGS: [(&str, &str, &str); 9] = [

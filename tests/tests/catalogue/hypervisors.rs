@@ -6,6 +6,7 @@ use cib_lint::drill::{DrillReport, EventKind, NotFenced};
 use cib_lint::fencing::FencingReport;
 use cib_lint::{Config, Linter, Project, Severity};
 use cib_model::SourceFile;
+use cib_tests::lint::ReportOnly as _;
 
 /// Returns a cluster in which the node `nI` runs on the hypervisor `kvm{hosts[I]}`, optionally with SBD as
 /// the second level.

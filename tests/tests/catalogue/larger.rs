@@ -12,6 +12,7 @@ use cib_model::text::apply_edits;
 use cib_model::{SourceFile, parse};
 use cib_rules::{ALL, Example};
 use cib_tests::cases::{self, unmark};
+use cib_tests::lint::ReportOnly as _;
 
 use crate::examples::linter;
 

@@ -1,5 +1,7 @@
 //! A help about sbd or libvirt names the steps that load its edit, in a safe order.
 
+use cib_tests::text::Assertions as _;
+
 use crate::safe_steps::{corosync_conf, helps};
 
 const QUORUM_DEVICE: &str = "device {\nmodel: net\nvotes: 1\nnet {\nhost: 192.0.2.99\n}\n}";
@@ -40,10 +42,7 @@ fn unset_watchdog_option_has_one_plan() {
         "\nprimitive f stonith:fence_xvm",
         &files,
     );
-    assert!(
-        help.starts_with("set `SBD_WATCHDOG_TIMEOUT` to 35"),
-        "{help}"
-    );
+    help.assert_starts("set `SBD_WATCHDOG_TIMEOUT` to 35");
 }
 
 #[test]
@@ -53,20 +52,12 @@ fn missing_device_follows_the_settings_of_sbd() {
         "",
         &[("sbd", "SBD_DEVICE=/dev/mapper/sbd\n")],
     );
-    assert!(
-        with_disk.starts_with("add a `fence_sbd` device"),
-        "{with_disk}"
-    );
+    with_disk.assert_starts("add a `fence_sbd` device");
     let unknown = help("no-fence-device", "", &[]);
-    assert!(
-        unknown.starts_with("if SBD has a disk") && !unknown.contains("remote"),
-        "{unknown}"
-    );
+    unknown.assert_starts("if SBD has a disk");
+    unknown.assert_lacks("remote");
     let with_remote = help("no-fence-device", "\nprimitive r ocf:pacemaker:remote", &[]);
-    assert!(
-        with_remote.contains("runs on the remote nodes"),
-        "{with_remote}"
-    );
+    with_remote.assert_has("runs on the remote nodes");
 }
 
 #[test]
@@ -88,7 +79,7 @@ fn sbd_needs_a_disk_only_with_two_node() {
             needs_disk,
             "{enabling}"
         );
-        assert!(enabling.contains("`SBD_WATCHDOG_TIMEOUT=35`"), "{enabling}");
+        enabling.assert_has("`SBD_WATCHDOG_TIMEOUT=35`");
     }
 }
 
@@ -121,10 +112,7 @@ fn edit_of_sbd_names_its_steps() {
 
     let dump = "==Dumping header on disk /dev/mapper/sbd\nTimeout (watchdog) : 15\nTimeout (msgwait)  : 10\n";
     let help = help("timeout-chain-broken", device, &[("sbd-dump.txt", dump)]);
-    assert!(
-        help.contains("stop the whole cluster, and run `sbd -d DISK -1 15 -4 30 create`"),
-        "{help}"
-    );
+    help.assert_has("stop the whole cluster, and run `sbd -d DISK -1 15 -4 30 create`");
 }
 
 #[test]
@@ -179,10 +167,7 @@ fn closing_the_port_includes_the_socket() {
         ("libvirtd-tcp-without-authentication", "tcp"),
     ] {
         let help = help(rule, &libvirt_device(transport), &files);
-        assert!(
-            help.ends_with("disable and stop `virtproxyd-tcp.socket`, and restart `virtproxyd`"),
-            "{help}"
-        );
+        help.assert_ends("disable and stop `virtproxyd-tcp.socket`, and restart `virtproxyd`");
         assert_eq!(help.starts_with("use `+ssh`"), transport == "tcp", "{help}");
     }
 }
@@ -235,7 +220,7 @@ fn driver_is_chosen_for_one_device() {
             "\nprimitive f stonith:fence_virsh params ip=kvm1 username=root pcmk_host_map=\"a:ct\" {sudo}"
         );
         let help = help("fence-virsh-default-driver", &device, &files);
-        assert!(help.contains(advice), "{help}");
+        help.assert_has(advice);
     }
 }
 
@@ -263,7 +248,7 @@ fn short_wait_follows_the_plan_for_a_quorum_device() {
             ("corosync.conf", conf),
         ];
         let help = help("timeout-chain-broken", "stonith-watchdog-timeout=5", &files);
-        assert!(help.contains(wait), "{help}");
+        help.assert_has(wait);
     }
 }
 
@@ -361,7 +346,7 @@ fn port_without_login_keeps_its_address() {
     let conf = "listen_tcp = 1\nauth_tcp = \"none\"\nlisten_tls = 1\nlisten_addr = \"127.0.0.1\"\n";
     let files = [("libvirtd.conf", conf)];
     let over_tcp = help("libvirtd-listens-elsewhere", &libvirt_device("tcp"), &files);
-    assert!(!over_tcp.contains("listen_addr"), "{over_tcp}");
+    over_tcp.assert_lacks("listen_addr");
 
     let over_tls = help("libvirtd-listens-elsewhere", &libvirt_device("tls"), &files);
     let (_, later) = over_tls.split_once("remove `auth_tcp`").unwrap();
@@ -372,7 +357,7 @@ fn port_without_login_keeps_its_address() {
 fn tls_socket_needs_a_device_and_certificates() {
     let files = [("libvirtd.conf", "listen_tls = 1\n")];
     let unused = help("libvirtd-listen-ignored", &libvirt_device("ssh"), &files);
-    assert!(!unused.contains("socket"), "{unused}");
+    unused.assert_lacks("socket");
 
     let used = help("libvirtd-listen-ignored", &libvirt_device("tls"), &files);
     let (_, later) = used.split_once("certificates").unwrap();

@@ -7,6 +7,9 @@ use cib_lint::fencing::{Coverage, FencingCheck};
 use cib_lint::{Config, Linter, Report, Severity};
 use cib_model::{SourceFile, facts};
 use cib_rules::Category;
+use cib_tests::lint::ReportOnly as _;
+use cib_tests::text::Assertions as _;
+use cib_tests::xml::PrimitiveXml;
 
 /// Rules about the cluster as a whole, or about a consequence.
 const IGNORED_RULES: [&str; 3] = [
@@ -36,24 +39,12 @@ fn document(devices: &str) -> SourceFile {
             }
         }
         add_login(agent, &address, &mut parameters);
-        write!(
-            resources,
-            r#"<primitive id="{id}" class="stonith" type="{agent}">"#
-        )
-        .unwrap();
+        let mut device = PrimitiveXml::new(&id, &format!("stonith:{agent}"));
         if matches!(agent, "fence_mpath" | "fence_scsi") {
-            write!(resources, r#"<meta_attributes id="{id}-meta"><nvpair id="{id}-provides" name="provides" value="unfencing"/></meta_attributes>"#).unwrap();
+            device = device.meta(&[("provides", "unfencing")]);
         }
-        write!(resources, r#"<instance_attributes id="{id}-p">"#).unwrap();
-        for (name, value) in parameters {
-            let value = value.replace('␣', " ");
-            write!(
-                resources,
-                r#"<nvpair id="{id}-{name}" name="{name}" value="{value}"/>"#
-            )
-            .unwrap();
-        }
-        write!(resources, r#"</instance_attributes><operations><op id="{id}-m" name="monitor" interval="60s"/></operations></primitive>"#).unwrap();
+        let device = device.parameters(&parameters).monitor(r#"interval="60s""#);
+        resources += &device.to_string().replace('␣', " ");
     }
     let xml = format!(
         r#"<configuration>
@@ -142,10 +133,8 @@ fn blames_host_list_if_id_address_and_ban_agree() {
         let finding = findings.next().unwrap();
         assert!(findings.next().is_none(), "{list}");
         let help = finding.help.as_deref().unwrap();
-        assert!(
-            help.contains("`db1`") && help.contains("`pcmk_host_list`"),
-            "{help}"
-        );
+        help.assert_has("`db1`");
+        help.assert_has("`pcmk_host_list`");
         assert_eq!(finding.severity, Severity::Warning);
         assert!(finding.fix.is_none());
     }

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use cib_lint::{Config, Linter, Severity};
 use cib_model::{SourceFile, Span};
 use cib_rules::{ALL, Category};
+use cib_tests::lint::ReportOnly as _;
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 use serde::Deserialize;

@@ -7,6 +7,7 @@ use std::path::Path;
 use cib_lint::{Config, Linter, Severity};
 use cib_model::{Cluster, SourceFile, parse};
 use cib_rules::find;
+use cib_tests::lint::ReportOnly as _;
 use serde::Deserialize;
 
 #[derive(Deserialize)]

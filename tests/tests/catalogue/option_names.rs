@@ -5,6 +5,7 @@ use cib_model::text::Language;
 use cib_model::{SourceFile, Version, facts};
 use cib_rules::ALL;
 use cib_tests::cases::{self, unmark, whole_document};
+use cib_tests::lint::ReportOnly as _;
 
 use crate::examples::config;
 

@@ -2,6 +2,9 @@
 
 use cib_lint::{Config, Linter, Report, Safety, Severity};
 use cib_model::SourceFile;
+use cib_tests::lint::ReportOnly as _;
+use cib_tests::text::Assertions as _;
+use cib_tests::xml::PrimitiveXml;
 
 const URI: &str = "qemu+ssh://root@192.0.2.1/system";
 
@@ -140,7 +143,7 @@ fn list_that_loses_node_is_error() {
 #[test]
 fn second_name_of_target_is_not_reversed_pair() {
     let device = xvm(r#"pcmk_host_list="node1 node2 node3" pcmk_host_map=remote-node1:node1"#);
-    assert!(help(&device, "fence-target-unknown").starts_with("remove the target"));
+    help(&device, "fence-target-unknown").assert_starts("remove the target");
 }
 
 #[test]
@@ -295,14 +298,14 @@ fn utilization_advice_names_resources_that_would_stop() {
         "primitive db ocf:pacemaker:Dummy utilization cpu=2",
         "utilization-ignored",
     );
-    assert!(help.ends_with("otherwise `db` will stop"), "{help}");
+    help.assert_ends("otherwise `db` will stop");
 }
 
 #[test]
 fn cluster_with_dlm_is_told_to_freeze() {
     let ignore = "primitive dlm ocf:pacemaker:controld\nproperty no-quorum-policy=ignore";
     let help = help(ignore, "no-quorum-ignored-in-larger-cluster");
-    assert!(help.ends_with("no-quorum-policy=freeze`"), "{help}");
+    help.assert_ends("no-quorum-policy=freeze`");
 }
 
 #[test]
@@ -322,10 +325,8 @@ fn ban_is_not_suggested_for_grouped_or_colocated_device() {
 }
 
 fn device_xml(id: &str, agent: &str, parameter: (&str, &str), rest: &str) -> String {
-    let (name, value) = parameter;
-    format!(
-        r#"<primitive id="{id}" class="stonith" type="{agent}"><instance_attributes id="{id}-p"><nvpair id="{id}-{name}" name="{name}" value="{value}"/></instance_attributes>{rest}</primitive>"#
-    )
+    let device = PrimitiveXml::new(id, &format!("stonith:{agent}"));
+    device.parameters(&[parameter]).child(rest).to_string()
 }
 
 #[test]
@@ -407,7 +408,7 @@ fn advice_corrects_the_existing_device_or_ban() {
             &format!("{}{others}location {ban}", device("a", list)),
             rule,
         );
-        assert!(help.starts_with(expected), "{help}");
+        help.assert_starts(expected);
         assert_eq!(
             help.contains('\n'),
             list == "node1",
@@ -422,7 +423,7 @@ fn transport_without_driver_keeps_its_transport() {
         &libvirt("node1,node2,node3", "ssh://kvm1/system"),
         "hypervisor-uri-unknown-driver",
     );
-    assert!(help.contains("`qemu+ssh://kvm1/system`"), "{help}");
+    help.assert_has("`qemu+ssh://kvm1/system`");
 }
 
 #[test]
@@ -451,7 +452,7 @@ fn grouped_devices_keep_their_bans() {
     };
     let configuration =
         ["node1", "node2", "node3"].map(device).concat() + "group all st-node1 st-node2 st-node3";
-    assert!(help(&configuration, "colocation-impossible").contains("keep their bans"));
+    help(&configuration, "colocation-impossible").assert_has("keep their bans");
 }
 
 #[test]

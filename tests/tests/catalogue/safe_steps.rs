@@ -2,6 +2,8 @@
 
 use cib_lint::{Config, Linter};
 use cib_model::SourceFile;
+use cib_tests::lint::ReportOnly as _;
+use cib_tests::text::Assertions as _;
 
 const STOP: &str = "on all nodes while the whole cluster is stopped";
 const ONE_NODE: &str = "restart the cluster software only there";
@@ -70,7 +72,8 @@ fn shared_settings_change_while_the_cluster_is_stopped() {
         ),
     ] {
         let help = help_for_totem(rule, totem);
-        assert!(help.contains(STOP) && !help.contains(ONE_NODE), "{help}");
+        help.assert_has(STOP);
+        help.assert_lacks(ONE_NODE);
     }
 }
 
@@ -95,10 +98,8 @@ fn other_settings_get_no_steps() {
         ),
     ] {
         let help = help_for_totem(rule, totem);
-        assert!(
-            !help.contains("all nodes") && !help.contains("restart"),
-            "{help}"
-        );
+        help.assert_lacks("all nodes");
+        help.assert_lacks("restart");
     }
 }
 
@@ -115,7 +116,8 @@ fn node_with_a_wrong_file_restarts_alone() {
             "transport: udpu\ncrypto_hash: sha256",
         ),
     ] {
-        assert!(help.contains(ONE_NODE) && help.contains(STOP), "{help}");
+        help.assert_has(ONE_NODE);
+        help.assert_has(STOP);
     }
 }
 
@@ -123,10 +125,7 @@ fn node_with_a_wrong_file_restarts_alone() {
 fn cluster_name_changes_in_the_cib() {
     let conf = corosync_conf("", "two_node: 1").replace("lab", "web");
     let help = helps("cluster-name-differs", "", &[("corosync.conf", &conf)]).remove(0);
-    assert!(
-        help.contains("set `cluster-name` in the CIB to `web`"),
-        "{help}"
-    );
+    help.assert_has("set `cluster-name` in the CIB to `web`");
 }
 
 /// Returns the helps of a rule for diskless sbd with a quorum device.
@@ -169,10 +168,7 @@ fn plan_lowers_no_option_and_keeps_up_a_start_delay() {
 
     let sbd = "SBD_WATCHDOG_TIMEOUT=5\nSBD_DELAY_START=20\n";
     let help = watchdog_helps("timeout-chain-broken", "stonith-watchdog-timeout=10", sbd).remove(0);
-    assert!(
-        help.contains("on every node, and raise `SBD_DELAY_START` to 77s there"),
-        "{help}"
-    );
+    help.assert_has("on every node, and raise `SBD_DELAY_START` to 77s there");
 }
 
 #[test]
@@ -187,11 +183,9 @@ fn changing_only_options_needs_no_restart() {
             "SBD_WATCHDOG_TIMEOUT=35\n",
         )
         .remove(0);
-        assert!(help.contains("`stonith-watchdog-timeout` to "), "{help}");
-        assert!(
-            !help.contains("restart") && !help.contains("SBD_"),
-            "{help}"
-        );
+        help.assert_has("`stonith-watchdog-timeout` to ");
+        help.assert_lacks("restart");
+        help.assert_lacks("SBD_");
     }
 }
 
@@ -204,9 +198,9 @@ fn option_comes_last_when_sbd_is_enabled() {
         &[],
     )
     .remove(0);
-    assert!(help.starts_with("first enable sbd on every node"), "{help}");
+    help.assert_starts("first enable sbd on every node");
     let help = helps("watchdog-device-refused", DEVICE, &[]).remove(0);
-    assert!(help.starts_with("set `stonith-watchdog-timeout`"), "{help}");
+    help.assert_starts("set `stonith-watchdog-timeout`");
 }
 
 #[test]
@@ -281,17 +275,16 @@ fn changed_node_is_no_reload() {
         help_for_address("corosync-address-repeated", "192.0.2.11"),
         help_for_address("corosync-address-families-mixed", "2001:db8::2"),
     ] {
-        assert!(
-            help.contains(ONE_NODE) && !help.contains("cfgtool"),
-            "{help}"
-        );
+        help.assert_has(ONE_NODE);
+        help.assert_lacks("cfgtool");
     }
 
     let further_node = "nodelist {\nnode {\nname: c\nnodeid: 3\nring0_addr: 192.0.2.13\n}";
     let help = help_for_copy(&conf.replace("nodelist {", further_node));
-    assert!(help.contains("cfgtool") && !help.contains(STOP), "{help}");
+    help.assert_has("cfgtool");
+    help.assert_lacks(STOP);
     let help = help_for_copy(&corosync_conf("transport: knet", "two_node: 1"));
-    assert!(!help.contains(STOP), "{help}");
+    help.assert_lacks(STOP);
 }
 
 #[test]

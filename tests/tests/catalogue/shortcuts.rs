@@ -9,6 +9,7 @@ use cib_model::value::{Scalar as _, Score};
 use cib_model::{Cluster, SourceFile, parse};
 use cib_rules::{ALL, Rule, Subject};
 use cib_tests::cases;
+use cib_tests::lint::ReportOnly as _;
 use cib_tests::repeated::{self, Nodes};
 
 /// Calls `check` with the `Cluster` of every case of every rule.
@@ -189,7 +190,7 @@ fn each_agent_and_parameter_is_evaluated_once() {
         let all = cluster.primitives().iter();
         let all_agents: BTreeSet<_> = all.clone().map(agent).collect();
         let all_names = all.flat_map(|it| {
-            let settings = cluster.parameters_given_to(it).into_iter();
+            let settings = it.parameters().iter();
             settings.map(move |setting| (agent(it), setting.name))
         });
         let all_names: BTreeSet<_> = all_names.collect();

@@ -6,6 +6,8 @@ use cib_lint::fencing::{Coverage, FencingCheck};
 use cib_lint::{Config, Linter, Severity};
 use cib_model::SourceFile;
 use cib_model::secrets::masked_text;
+use cib_tests::lint::ReportOnly as _;
+use cib_tests::text::Assertions as _;
 
 /// A device for the node `NODE` on the host `HOST`, for each agent that names a hypervisor.
 const HYPERVISOR_AGENTS: [&str; 8] = [
@@ -152,7 +154,7 @@ fn wrong_file_or_disk_disputes_each_agent() {
 fn masks_password_in_place_of_command() {
     for source in cluster(FILE_AGENTS[4], [1, 2, 3], "Winter2026") {
         assert!(warns(&source, "fence-parameter-rejected"));
-        assert!(!masked_text(&source).contains("Winter"));
+        masked_text(&source).assert_lacks("Winter");
     }
 }
 
@@ -182,9 +184,7 @@ fn advises_delay_that_old_release_has() {
             .findings()
             .find(|finding| finding.rule.id == "fence-race");
         let help = race.unwrap().help.as_deref().unwrap();
-        assert!(
-            help.contains(expected) && !help.contains("priority"),
-            "{help}"
-        );
+        help.assert_has(expected);
+        help.assert_lacks("priority");
     }
 }

@@ -7,6 +7,7 @@ use cib_model::internal::{Element, ElementPair, crm_script};
 use cib_model::{SourceFile, parse};
 use cib_rules::{ALL, Example};
 use cib_tests::cases::{self, whole_document};
+use cib_tests::lint::ReportOnly as _;
 use regex_lite::{Captures, Regex};
 
 use crate::examples::linter;

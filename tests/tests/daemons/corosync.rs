@@ -12,6 +12,7 @@ use cib_model::corosync::{CorosyncConf, Generation};
 use cib_model::input::FileKind;
 use cib_rules::{ALL, Rule, find};
 use cib_tests::cases;
+use cib_tests::lint::ReportOnly as _;
 use cib_tests::run::Invocation;
 use cib_tests::skip::{announce, require};
 use cib_tests::tools::{self, Tool};

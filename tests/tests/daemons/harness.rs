@@ -8,6 +8,7 @@ use cib_tests::cib_file::CibFile;
 use cib_tests::cluster::{ClusterError, Containers, NODE, NODES, OneNodeCluster};
 use cib_tests::corpus;
 use cib_tests::skip::{announce, require, skip_unless_required};
+use cib_tests::text::Assertions as _;
 use cib_tests::tools::Tool;
 
 const SOME_PROPERTY: &str = r#"<crm_config><cluster_property_set id="some">
@@ -47,7 +48,7 @@ fn cluster_is_isolated() {
         .run()
         .unwrap();
     assert_eq!(ran.stdout, "fed, marked\n");
-    assert!(cluster.logs().unwrap().contains("pacemaker-controld"));
+    cluster.logs().unwrap().assert_has("pacemaker-controld");
 }
 
 #[test]
@@ -65,8 +66,8 @@ fn two_clusters_are_independent() {
     };
     let changed = one.run("cibadmin", &["--modify", "--xml-pipe"], SOME_PROPERTY);
     assert_eq!(changed.unwrap().code, 0);
-    assert!(one.cib().unwrap().contains("some-property"));
-    assert!(!two.cib().unwrap().contains("some-property"));
+    one.cib().unwrap().assert_has("some-property");
+    two.cib().unwrap().assert_lacks("some-property");
 }
 
 #[test]

@@ -5,6 +5,7 @@ use std::path::Path;
 use cib_lint::{Config, Linter};
 use cib_model::SourceFile;
 use cib_tests::libvirt_host;
+use cib_tests::lint::ReportOnly as _;
 use cib_tests::run::Invocation;
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;

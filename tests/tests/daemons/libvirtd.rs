@@ -6,6 +6,7 @@ use cib_lint::{Config, Linter};
 use cib_model::libvirt::LibvirtdConf;
 use cib_model::{SourceFile, Version, facts};
 use cib_tests::libvirt_host::{self, LibvirtHost};
+use cib_tests::lint::ReportOnly as _;
 use cib_tests::run::{Invocation, RunError};
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
@@ -440,7 +441,7 @@ fn libvirtd_opens_no_port_without_listen() {
         let conf = format!("auth_unix_rw = \"none\"\n{conf}");
         let ran = libvirt_host::connect(&conf, &[], "test+tcp://192.0.2.1/default").unwrap();
         assert_eq!(ran.code, 1, "{}", ran.stderr);
-        assert!(ran.stderr.contains("Connection refused"), "{}", ran.stderr);
+        ran.assert_stderr_has("Connection refused");
     }
 }
 

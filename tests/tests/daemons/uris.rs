@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 use cib_lint::{Config, Linter, Severity};
 use cib_model::SourceFile;
 use cib_tests::libvirt_host::{LibvirtHost, Login};
+use cib_tests::lint::ReportOnly as _;
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use cib_lint::{Config, Linter};
 use cib_model::facts::{FenceAction, leaves_node_running};
 use cib_model::{Cluster, SourceFile, parse};
+use cib_tests::lint::ReportOnly as _;
 
 use super::{INSTALLED_VERSION, cib, device, start_with_mock_agent};
 

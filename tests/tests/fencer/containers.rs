@@ -13,6 +13,8 @@ use cib_lint::{Config, Linter, Severity};
 use cib_model::cluster::SplitOutcome;
 use cib_model::{Cluster, SourceFile, Version, parse};
 use cib_tests::cluster::{ClusterError, Containers, NODES, companions};
+use cib_tests::lint::ReportOnly as _;
+use cib_tests::xml::{PrimitiveXml, nvpairs};
 
 /// The Pacemaker release in Debian 12.
 const INSTALLED_VERSION: Version = Version::new(2, 1, 5);
@@ -246,21 +248,10 @@ impl Case {
 }
 
 fn device(node: &str, parameters: &[(&str, &str)]) -> String {
-    let id = format!("fence-{node}");
-    let parameters = nvpairs(&id, parameters);
-    format!(
-        r#"
-<primitive id="{id}" class="stonith" type="external/libvirt">
-<instance_attributes id="{id}-parameters">{parameters}</instance_attributes>
-<operations><op id="{id}-monitor" name="monitor" interval="60s" timeout="20s"/></operations></primitive>"#
-    )
-}
-
-fn nvpairs(id: &str, pairs: &[(&str, &str)]) -> String {
-    let pair = |(name, value): &(&str, &str)| {
-        format!(r#"<nvpair id="{id}-{name}" name="{name}" value="{value}"/>"#)
-    };
-    pairs.iter().map(pair).collect()
+    PrimitiveXml::new(&format!("fence-{node}"), "stonith:external/libvirt")
+        .parameters(parameters)
+        .monitor(r#"interval="60s" timeout="20s""#)
+        .to_string()
 }
 
 #[test]

@@ -194,7 +194,7 @@ fn stopped_device_works_again_after_ban_expires() {
     let reboot = || run("stonith_admin", &["--reboot", "x", "--timeout", "20"]);
     wait_for_only(&["d1"]);
     let refused = reboot();
-    assert!(refused.stderr.contains("No such device"), "{refused:?}");
+    refused.assert_stderr_has("No such device");
 
     wait_for_only(&["d0", "d1"]);
     let fenced = reboot();

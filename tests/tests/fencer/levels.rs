@@ -5,6 +5,8 @@ use std::fmt::Write as _;
 use cib_lint::{Config, Linter};
 use cib_model::{SourceFile, Version};
 use cib_tests::cluster::{NODE, OneNodeCluster};
+use cib_tests::lint::ReportOnly as _;
+use cib_tests::xml::{CibXml, PrimitiveXml};
 
 /// The Pacemaker release in Debian 12.
 const INSTALLED_VERSION: Version = Version::new(2, 1, 5);
@@ -98,21 +100,13 @@ const CASES: [Case; 9] = [
 ];
 
 fn device(id: &str, parameters: &[(&str, &str)]) -> String {
-    let mut text = format!(
-        r#"<primitive id="{id}" class="stonith" type="fence_dummy"><instance_attributes id="{id}-p">"#
-    );
-    for (name, value) in parameters {
-        write!(
-            text,
-            r#"<nvpair id="{id}-{name}" name="{name}" value="{value}"/>"#
-        )
-        .unwrap();
-    }
-    text + "</instance_attributes></primitive>"
+    PrimitiveXml::new(id, "stonith:fence_dummy")
+        .parameters(parameters)
+        .to_string()
 }
 
 /// Returns a CIB with the devices and levels for these cases.
-fn cib(nodes: &str, cases: &[&Case]) -> String {
+fn cib(nodes: &[&str], cases: &[&Case]) -> String {
     let mut targets = String::new();
     let mut levels = String::new();
     for case in cases {
@@ -142,11 +136,10 @@ fn cib(nodes: &str, cases: &[&Case]) -> String {
     );
     let elsewhere = device("elsewhere", &[("pcmk_host_list", NODE)]);
     let resources = works("a") + &works("b") + &broken + &elsewhere;
-    format!(
-        r#"<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration>
-<crm_config/>{nodes}<resources>{resources}</resources><constraints/><fencing-topology>{levels}</fencing-topology>
-</configuration><status/></cib>"#
-    )
+    CibXml::with_nodes(nodes)
+        .resources(resources)
+        .section("fencing-topology", levels)
+        .to_string()
 }
 
 /// Returns the devices that the fencer used against a target according to the logs, ignoring `on` actions.
@@ -162,10 +155,7 @@ fn devices_used(logs: &str, target: &str) -> Vec<String> {
 
 /// Returns the level rules, and `node-without-fencing`, that report a finding for a case.
 fn reporting_rules(case: &Case) -> Vec<&'static str> {
-    let nodes = format!(
-        r#"<nodes><node id="1" uname="{NODE}"/><node id="2" uname="{}"/></nodes>"#,
-        case.target
-    );
+    let nodes = [NODE, case.target];
     let mut config = Config::default();
     config.pacemaker = Some(INSTALLED_VERSION);
     let report =
@@ -184,7 +174,7 @@ fn reporting_rules(case: &Case) -> Vec<&'static str> {
 #[ignore = "live: needs a cluster"]
 fn level_order_matches_rules() {
     let cases: Vec<_> = CASES.iter().collect();
-    let seed = cib("<nodes/>", &cases);
+    let seed = cib(&[], &cases);
     let Some(cluster) = OneNodeCluster::require("levels against a live fencer", Some(&seed)) else {
         return;
     };
@@ -254,13 +244,7 @@ fn timeouts_and_delays_match_rules() {
             text + &device(id, &parameters)
         })
     };
-    let cib = |options: &str, resources: &str| {
-        format!(
-            r#"<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration>
-<crm_config>{options}</crm_config><nodes/><resources>{resources}</resources><constraints/></configuration><status/></cib>"#
-        )
-    };
-    let seed = cib("", &devices(&cases));
+    let seed = super::cib(&devices(&cases));
     let Some(cluster) = OneNodeCluster::require("time against a live fencer", Some(&seed)) else {
         return;
     };
@@ -269,15 +253,12 @@ fn timeouts_and_delays_match_rules() {
         let args = ["--reboot", target, "--timeout", timeout];
         let ran = cluster.run("stonith_admin", &args, "").unwrap();
         assert_eq!(ran.code == 0, succeeds, "{target}: {ran:?}");
-        let option = format!(
-            r#"<cluster_property_set id="o"><nvpair id="t" name="stonith-timeout" value="{timeout}"/></cluster_property_set>"#
-        );
+        let cib = CibXml::default()
+            .options(&[("stonith-timeout", timeout)])
+            .resources(devices(std::slice::from_ref(case)));
         let mut config = Config::default();
         config.pacemaker = Some(INSTALLED_VERSION);
-        let source = SourceFile::new(
-            "cib.xml",
-            cib(&option, &devices(std::slice::from_ref(case))),
-        );
+        let source = SourceFile::new("cib.xml", cib.to_string());
         let report = Linter::new(config).report_only(std::slice::from_ref(&source));
         let about =
             |id: &&str| id.starts_with("fence-timeout") || id.starts_with("fence-delay-uses");

@@ -19,16 +19,13 @@ use std::time::Duration;
 use cib_model::Version;
 use cib_tests::cluster::OneNodeCluster;
 use cib_tests::skip;
+use cib_tests::xml::CibXml;
 
 /// The Pacemaker release in Debian 12.
 const INSTALLED_VERSION: Version = Version::new(2, 1, 5);
 
 fn cib(resources: &str) -> String {
-    format!(
-        r#"<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration>
-<crm_config/><nodes/><resources>{resources}</resources><constraints/>
-</configuration><status/></cib>"#
-    )
+    CibXml::default().resources(resources).to_string()
 }
 
 /// Returns the XML of a fence device.

@@ -3,19 +3,12 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use super::cib;
 use cib_rules::{Example, find};
 use cib_tests::cases;
 use cib_tests::cluster::OneNodeCluster;
 
 const TIMEOUT: Duration = Duration::from_secs(600);
-
-fn cib(resources: &str) -> String {
-    format!(
-        r#"<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration>
-<crm_config/><nodes/><resources>{resources}</resources><constraints/>
-</configuration><status/></cib>"#
-    )
-}
 
 /// Returns the bad examples of a rule that consist only of resources.
 fn examples(rule: &str) -> impl Iterator<Item = &'static Example> {
@@ -152,5 +145,5 @@ fn fencer_ignores_watchdog_device_with_other_agent() {
     })
     .unwrap();
     let registered = live.run("stonith_admin", &["--list-registered"], "");
-    assert!(!registered.unwrap().stdout.contains("watchdog"));
+    registered.unwrap().assert_stdout_lacks("watchdog");
 }

@@ -2,8 +2,9 @@
 
 use cib_model::{Cluster, SourceFile, parse};
 use cib_tests::cluster::OneNodeCluster;
+use cib_tests::xml::{CibXml, level};
 
-use super::{INSTALLED_VERSION, cib, device, wait_for_devices};
+use super::{INSTALLED_VERSION, device, wait_for_devices};
 
 const NODES: [&str; 9] = [
     "node-a", "n1", "n2", "n3", "pat1", "PAT2", "att1", "att2", "plain",
@@ -41,9 +42,7 @@ fn document() -> String {
         .iter()
         .enumerate()
         .map(|(number, (target, index, devices))| {
-            format!(
-                r#"<fencing-level id="l{number}" {target} index="{index}" devices="{devices}"/>"#
-            )
+            level(&format!("l{number}"), target, *index, devices)
         });
     let levels: String = levels.collect();
     let all = NODES.join(" ");
@@ -52,12 +51,12 @@ fn document() -> String {
         device(&format!("d{number}"), "null", "", &[("hostlist", hosts)])
     });
     let devices: String = devices.collect();
-    let options = r#"<crm_config><cluster_property_set id="o"><nvpair id="o1" name="startup-fencing" value="false"/></cluster_property_set></crm_config>"#;
-    let topology = format!("<constraints/><fencing-topology>{levels}</fencing-topology>");
-    cib(&devices)
-        .replace("<crm_config/>", options)
-        .replace("<nodes/>", &format!("<nodes>{nodes}</nodes>"))
-        .replace("<constraints/>", &topology)
+    CibXml::default()
+        .options(&[("startup-fencing", "false")])
+        .section("nodes", nodes)
+        .resources(devices)
+        .section("fencing-topology", levels)
+        .to_string()
 }
 
 /// Returns each successful action on a node with its device, from the logs. Ignores the `on` that follows the two

@@ -9,6 +9,7 @@ use cib_lint::{Config, Linter, Severity};
 use cib_model::input::Translation;
 use cib_model::{SourceFile, facts, parse};
 use cib_tests::cib_file::CibFile;
+use cib_tests::lint::ReportOnly as _;
 use cib_tests::random::Random;
 use cib_tests::release::pacemaker_release;
 use cib_tests::run::Invocation;

@@ -10,6 +10,7 @@ use std::{fs, thread};
 use cib_lint::{Config, Linter};
 use cib_model::SourceFile;
 use cib_tests::corpus::CorpusFile;
+use cib_tests::lint::ReportOnly as _;
 use cib_tests::pacemaker_release;
 use cib_tests::release::DEBIAN_12;
 use cib_tests::run::{Invocation, RunOutput};

@@ -24,6 +24,7 @@ use cib_model::{Cluster, SourceFile, parse};
 use cib_rules::Context;
 use cib_rules::finding::Subject;
 use cib_tests::cib_file::CibFile;
+use cib_tests::lint::ReportOnly as _;
 use cib_tests::random::Random;
 use cib_tests::run::Invocation;
 use cib_tests::sample_size::{sample_or_full, seed};

@@ -17,6 +17,7 @@ use cib_model::value::DateTime;
 use cib_model::{SourceFile, Version};
 use cib_tests::corpus;
 use cib_tests::differences::{Differences, Known};
+use cib_tests::lint::ReportOnly as _;
 use cib_tests::random::Random;
 use cib_tests::sample_size::{one_in, sample_or_full, seed};
 

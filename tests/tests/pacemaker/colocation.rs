@@ -6,6 +6,7 @@ use cib_model::analysis::{self, ColocationConflict};
 use cib_model::{Cluster, SourceFile, Version, parse};
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
+use cib_tests::xml::{CibXml, PrimitiveXml};
 
 /// The Pacemaker release in Debian 12.
 const INSTALLED_VERSION: Version = Version::new(2, 1, 5);
@@ -64,22 +65,17 @@ fn random_cib(rng: &mut SplitMix64) -> String {
 }
 
 fn complete_cib(nodes: usize, constraints: &str) -> String {
-    let primitive = |name: &str| {
-        format!(r#"<primitive id="{name}" class="ocf" provider="heartbeat" type="Dummy"/>"#)
-    };
-    let plain: String = NAMES[..4].iter().map(|name| primitive(name)).collect();
-    let members: String = NAMES[4..].iter().map(|name| primitive(name)).collect();
-    let (mut listed, mut states) = (String::new(), String::new());
-    for node in 1..=nodes {
-        write!(listed, r#"<node id="{node}" uname="node{node}"/>"#).unwrap();
-        write!(states, r#"<node_state id="{node}" uname="node{node}" in_ccm="true" crmd="online" join="member" expected="member"/>"#).unwrap();
-    }
-    format!(
-        r#"<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0" have-quorum="1"><configuration>
-<crm_config><cluster_property_set id="o"><nvpair id="o1" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
-<nodes>{listed}</nodes><resources>{plain}<group id="g">{members}</group></resources>
-<constraints>{constraints}</constraints></configuration><status>{states}</status></cib>"#
-    )
+    let primitive = |name: &&str| PrimitiveXml::new(name, "ocf:heartbeat:Dummy").to_string();
+    let plain: String = NAMES[..4].iter().map(primitive).collect();
+    let members: String = NAMES[4..].iter().map(primitive).collect();
+    CibXml::with_nodes(&Vec::from_iter(
+        (1..=nodes).map(|node| format!("node{node}")),
+    ))
+    .without_fencing()
+    .resources(format!(r#"{plain}<group id="g">{members}</group>"#))
+    .constraints(constraints)
+    .online()
+    .to_string()
 }
 
 /// Returns whether the model predicts that a resource cannot run.

@@ -1,13 +1,12 @@
 //! Compares the model's date parsing and evaluation with Pacemaker's.
 
-use std::fmt::Write as _;
-
 use cib_model::cib::DateExpression;
 use cib_model::value::{Date, Scalar as _};
 use cib_model::{Cluster, SourceFile, Version, parse};
 use cib_tests::run::Invocation;
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
+use cib_tests::xml::{CibXml, PrimitiveXml};
 
 /// Valid and invalid date formats. Those that mean the current day are omitted, because the two clocks could differ.
 const DAYS: &[&str] = &[
@@ -227,23 +226,22 @@ fn date_expression_variants() -> Vec<String> {
 
 /// Returns a CIB with one resource per date expression, which gets a score if the expression is true.
 fn document(comparisons: &[String]) -> String {
-    let (mut resources, mut constraints) = (String::new(), String::new());
+    let mut cib = CibXml::with_nodes(&["node1"]).online();
     for (number, comparison) in comparisons.iter().enumerate() {
         let comparison = comparison.replace("ID", &format!("d{number}"));
-        write!(
-            resources,
-            r#"<primitive id="r{number}" class="ocf" provider="pacemaker" type="Dummy"/>"#
-        )
-        .unwrap();
-        write!(
-            constraints,
-            r#"<rsc_location id="l{number}" rsc="r{number}"><rule id="u{number}" score="777"><date_expression id="d{number}" {comparison}</rule></rsc_location>"#
-        )
-        .unwrap();
+        let rule = format!(
+            r#"<rule id="u{number}" score="777"><date_expression id="d{number}" {comparison}</rule>"#
+        );
+        cib = cib
+            .resources(PrimitiveXml::new(
+                &format!("r{number}"),
+                "ocf:pacemaker:Dummy",
+            ))
+            .constraints(format!(
+                r#"<rsc_location id="l{number}" rsc="r{number}">{rule}</rsc_location>"#
+            ));
     }
-    format!(
-        r#"<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0" have-quorum="1"><configuration><crm_config/><nodes><node id="1" uname="node1"/></nodes><resources>{resources}</resources><constraints>{constraints}</constraints></configuration><status><node_state id="1" uname="node1" in_ccm="true" crmd="online" join="member" expected="member"/></status></cib>"#
-    )
+    cib.to_string()
 }
 
 /// Returns whether the real scheduler gives each of `count` resources its score at this time.

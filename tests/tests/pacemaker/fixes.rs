@@ -12,7 +12,9 @@ use cib_tests::cases;
 use cib_tests::cib_file::CibFile;
 use cib_tests::run::{Invocation, SEARCH_PATH};
 use cib_tests::skip::{announce, assert_ignored, require};
+use cib_tests::text::Assertions as _;
 use cib_tests::tools::{self, Tool};
+use cib_tests::xml::{CibXml, nvpairs};
 use tempfile::TempDir;
 
 const AGENT: &str = "/usr/lib/stonith/plugins/external/libvirt";
@@ -52,7 +54,7 @@ fn virsh_commands(text: &SourceFile, folder: &Path) -> Vec<String> {
                 "reset_method",
                 "reboot_method",
             ] {
-                if let Some(setting) = cluster.device_parameter(device, name) {
+                if let Some(setting) = device.parameter(name) {
                     agent = agent.env(name, setting.value.as_str());
                 }
             }
@@ -153,32 +155,19 @@ fn fix_applies_as_patch_to_changed_cluster() {
         .unwrap();
     assert_eq!(patched.code, 0, "{patched:?}");
     let after = cluster.text().unwrap();
-    assert!(
-        after.contains("value=\"node1\"") && after.contains("Stopped"),
-        "{after}"
-    );
+    after.assert_has("value=\"node1\"");
+    after.assert_has("Stopped");
 }
 
 /// Returns a two-node CIB with these resources and constraints.
 fn two_node_cib(resources: &str, constraints: &str) -> String {
-    format!(
-        r#"<cib crm_feature_set="3.16.1" validate-with="pacemaker-3.9" have-quorum="1" admin_epoch="0" epoch="7" num_updates="0">
-  <configuration>
-    <crm_config>
-      <cluster_property_set id="cib-bootstrap-options">
-        <nvpair id="fencing" name="stonith-enabled" value="false"/>
-      </cluster_property_set>
-    </crm_config>
-    <nodes><node id="1" uname="node1"/><node id="2" uname="node2"/></nodes>
-    <resources>{resources}</resources>
-    <constraints>{constraints}</constraints>
-  </configuration>
-  <status>
-    <node_state id="1" uname="node1" in_ccm="true" crmd="online" join="member" expected="member"/>
-    <node_state id="2" uname="node2" in_ccm="true" crmd="online" join="member" expected="member"/>
-  </status>
-</cib>"#
-    )
+    CibXml::with_nodes(&["node1", "node2"])
+        .attribute("crm_feature_set", "3.16.1")
+        .without_fencing()
+        .resources(resources)
+        .constraints(constraints)
+        .online()
+        .to_string()
 }
 
 /// Returns the scheduler's output and its transition graph, which includes all agent parameters.
@@ -296,10 +285,7 @@ fn safe_fix_does_not_change_scheduler_decision() {
 
 /// Returns a clone without meta-attributes, whose primitive has these.
 fn clone_with_misplaced_meta(agent: &str, metas: &[(&str, &str)]) -> SourceFile {
-    let pairs = metas
-        .iter()
-        .map(|(name, value)| format!(r#"<nvpair id="p-{name}" name="{name}" value="{value}"/>"#));
-    let pairs = pairs.collect::<Vec<_>>().concat();
+    let pairs = nvpairs("p", metas);
     let text = format!(
         r#"<resources><clone id="c"><primitive id="p" class="ocf" {agent}><meta_attributes id="p-meta">{pairs}</meta_attributes></primitive></clone></resources>"#
     );

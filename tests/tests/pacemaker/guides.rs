@@ -7,6 +7,7 @@ use std::path::Path;
 use cib_model::{Cluster, SourceFile, parse};
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
+use cib_tests::xml::ONLINE;
 
 /// The guide that Pacemaker itself warns about, because its orders have a score instead of a kind.
 const WARNED_OF: &str = "postgresql-pgsql.xml";
@@ -19,11 +20,7 @@ fn with_online_status(text: &str) -> String {
     let mut status = String::from("<status>");
     for node in Cluster::new(&parsed, None).cib.nodes() {
         let [id, name] = [&node.id, &node.uname].map(|it| it.as_ref().unwrap().as_str());
-        write!(
-            status,
-            r#"<node_state id="{id}" uname="{name}" in_ccm="true" crmd="online" join="member" expected="member"/>"#
-        )
-        .unwrap();
+        write!(status, r#"<node_state id="{id}" uname="{name}" {ONLINE}/>"#).unwrap();
     }
     status.push_str("</status></cib>");
     let text = text.replacen("<cib ", r#"<cib have-quorum="1" "#, 1);

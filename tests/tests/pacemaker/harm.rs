@@ -19,6 +19,7 @@ use std::fmt::Write as _;
 use cib_model::{SourceFile, parse};
 use cib_rules::{Example, find};
 use cib_tests::run::RunOutput;
+use cib_tests::text::Assertions as _;
 use cib_tests::{cases, tools};
 
 /// Returns the title and a running-cluster CIB for each bad example of a rule.
@@ -67,7 +68,7 @@ fn as_running_cluster(example: &Example) -> (&'static str, String) {
         members = vec![("1", "node1"), ("2", "node2")];
         let nodes = r#"<nodes><node id="1" uname="node1"/><node id="2" uname="node2"/></nodes>"#;
         text = text.replacen("<nodes/>", nodes, 1);
-        assert!(text.contains(nodes), "{text}");
+        text.assert_has(nodes);
     }
     let mut status = String::from("<status>");
     for (id, name) in members {

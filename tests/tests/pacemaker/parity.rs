@@ -18,6 +18,7 @@ use cib_model::value::DateTime;
 use cib_model::{SourceFile, Version};
 use cib_rules::find;
 use cib_tests::corpus::{self, CorpusFile};
+use cib_tests::lint::ReportOnly as _;
 use cib_tests::pacemaker_release;
 use cib_tests::release::DEBIAN_12;
 use cib_tests::run::Invocation;

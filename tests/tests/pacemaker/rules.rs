@@ -16,6 +16,7 @@ use cib_tests::random::Random;
 use cib_tests::sample_size::{sample_or_full, seed};
 use cib_tests::skip::{announce, require};
 use cib_tests::tools::{Tool, crm_simulate};
+use cib_tests::xml::nvpair;
 
 const NODES: [&str; 4] = ["n1", "n2", "n3", "n4"];
 
@@ -95,11 +96,7 @@ fn random_cib(random: &mut Random) -> String {
         for (name, values) in [("a", &VALUES[..]), ("b", &VALUES), ("v", &VERSIONS)] {
             let value = random.pick(values);
             if !random.once_in(6) {
-                write!(
-                    pairs,
-                    r#"<nvpair id="{node}{name}" name="{name}" value="{value}"/>"#
-                )
-                .unwrap();
+                pairs += &nvpair(node, name, value);
             }
         }
         writeln!(

@@ -10,6 +10,7 @@ use cib_model::{Cluster, SourceFile, Version, parse};
 use cib_tests::corpus;
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
+use cib_tests::xml::CibXml;
 
 /// The Pacemaker release in Debian 12.
 const INSTALLED_VERSION: Version = Version::new(2, 1, 5);
@@ -116,13 +117,13 @@ const UNDECIDED: [&str; 4] = [
 ];
 
 fn cib(constraints: &str, symmetric: bool) -> String {
-    format!(
-        r#"<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration>
-<crm_config><cluster_property_set id="cib-bootstrap-options"><nvpair id="o" name="symmetric-cluster" value="{symmetric}"/></cluster_property_set></crm_config>
-<nodes>{NODES}</nodes><resources>{RESOURCES}</resources><constraints>{constraints}</constraints>
-<tags><tag id="tagged"><obj_ref id="F"/></tag></tags>
-</configuration><status/></cib>"#
-    )
+    CibXml::default()
+        .options(&[("symmetric-cluster", &symmetric.to_string())])
+        .section("nodes", NODES)
+        .resources(RESOURCES)
+        .constraints(constraints)
+        .section("tags", r#"<tag id="tagged"><obj_ref id="F"/></tag>"#)
+        .to_string()
 }
 
 /// Whether each resource may run on each node, before colocations are applied.

@@ -3,6 +3,7 @@
 use cib_lint::{Config, Linter, Report, Severity};
 use cib_model::{SourceFile, Version, facts};
 use cib_rules::{ALL, Category};
+use cib_tests::lint::ReportOnly as _;
 use cib_tests::pacemaker_release;
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};

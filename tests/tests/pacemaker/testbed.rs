@@ -8,6 +8,7 @@ use cib_tests::cib_file::CibFile;
 use cib_tests::cluster::{NODE, OneNodeCluster};
 use cib_tests::run::RunOutput;
 use cib_tests::skip::require;
+use cib_tests::text::Assertions as _;
 use cib_tests::tools::{self, Tool};
 
 /// The exit code for "Update was older than existing configuration".
@@ -147,14 +148,14 @@ fn empty_cib_is_valid_with_version_0_1_0() {
         "<constraints/>",
         "<status/>",
     ] {
-        assert!(empty.contains(part), "{part}: {empty}");
+        empty.assert_has(part);
     }
     let ran = tools::relax_ng(empty.as_str(), "pacemaker-3.9").unwrap();
     assert_eq!(ran.code, 0, "{ran:?}");
     // The CIB is valid but has errors: fencing is enabled by default, and there is no device.
     let ran = tools::crm_verify(empty).unwrap();
     assert_eq!(ran.code, 78, "{ran:?}");
-    assert!(ran.stderr.contains("no STONITH resources"), "{ran:?}");
+    ran.assert_stderr_has("no STONITH resources");
 }
 
 #[test]
@@ -175,13 +176,13 @@ fn every_offline_tool_reads_the_same_cib() {
     assert_eq!(file.cibadmin(&["--query"], "").unwrap().code, 0);
     assert_eq!(tools::crm_verify(TWO_TARGETS).unwrap().code, 0);
     let simulated = tools::crm_simulate(TWO_TARGETS, &["--quorum", "1", "--node-up", "a"]).unwrap();
-    assert!(simulated.stdout.contains("fence-a-b"), "{simulated:?}");
+    simulated.assert_stdout_has("fence-a-b");
     let (old, new) = (TWO_TARGETS, TWO_TARGETS.replace("ct2", "ct3"));
     let same = tools::crm_diff(old.as_bytes(), old.as_bytes()).unwrap();
     assert_eq!(same.code, 0);
     let patch = tools::crm_diff(old.as_bytes(), new.as_bytes()).unwrap();
     assert_eq!(patch.code, 1);
-    assert!(patch.stdout.contains("ct3"), "{patch:?}");
+    patch.assert_stdout_has("ct3");
 }
 
 #[test]
@@ -345,11 +346,9 @@ fn release_has_its_own_schemas() {
         );
     }
     let newest = cib_model::facts::newest_schema(release).unwrap();
-    assert!(
-        CibFile::empty()
-            .unwrap()
-            .text()
-            .unwrap()
-            .contains(newest.validate_with)
-    );
+    CibFile::empty()
+        .unwrap()
+        .text()
+        .unwrap()
+        .assert_has(newest.validate_with);
 }

@@ -12,6 +12,7 @@ use cib_lint::{Config, Linter, Report};
 use cib_model::{SourceFile, Span, Version, facts, parse};
 use cib_rules::{ALL, Category, Rule};
 use cib_tests::cib_file::CibFile;
+use cib_tests::lint::ReportOnly as _;
 use cib_tests::release::DEBIAN_12;
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};

@@ -4,17 +4,18 @@ use cib_model::{Cluster, SourceFile, Version, parse};
 use cib_tests::run::Invocation;
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
+use cib_tests::xml::{CibXml, PrimitiveXml};
 
 /// The Pacemaker release in Debian 12.
 const INSTALLED_VERSION: Version = Version::new(2, 1, 5);
 
 fn cib(crm_config: &str, nodes: &str, resources: &str, constraints: &str) -> String {
-    format!(
-        r#"<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration>
-<crm_config>{crm_config}</crm_config><nodes>{nodes}</nodes>
-<resources>{resources}</resources><constraints>{constraints}</constraints>
-</configuration><status/></cib>"#
-    )
+    CibXml::default()
+        .section("crm_config", crm_config)
+        .section("nodes", nodes)
+        .resources(resources)
+        .constraints(constraints)
+        .to_string()
 }
 
 #[test]
@@ -73,8 +74,8 @@ fn parameter_resolution_matches_pacemaker() {
                 .unwrap();
             let found = ran.code == 0 && !ran.stderr.contains("not found");
             let theirs = found.then(|| ran.stdout.trim().to_owned());
-            let ours = cluster
-                .parameter(primitive, name)
+            let ours = primitive
+                .parameter(name)
                 .map(|setting| setting.value.as_str().to_owned());
             assert_eq!(ours, theirs, "{} {name}: {}", primitive.id(), ran.stderr);
         }
@@ -148,22 +149,15 @@ fn non_posix_patterns_leave_placement_undecided() {
 
 /// Returns a CIB with a storage fence device and one resource, each with an optional meta-attribute.
 fn storage_fencing_cib(device_meta: &str, resource_meta: &str) -> String {
-    let meta = |id: &str, pair: &str| match pair.split_once('=') {
-        Some((name, value)) => format!(
-            r#"<meta_attributes id="{id}-m"><nvpair id="{id}-n" name="{name}" value="{value}"/></meta_attributes>"#
-        ),
-        None => String::new(),
+    let primitive = |id, agent, meta: &str| match meta.split_once('=') {
+        Some(pair) => PrimitiveXml::new(id, agent).meta(&[pair]),
+        None => PrimitiveXml::new(id, agent),
     };
-    format!(
-        r#"<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration>
-<crm_config><cluster_property_set id="o"><nvpair id="e" name="stonith-enabled" value="true"/></cluster_property_set></crm_config>
-<nodes><node id="1" uname="A"/><node id="2" uname="B"/></nodes>
-<resources><primitive id="F" class="stonith" type="fence_scsi">{}</primitive>
-<primitive id="R" class="ocf" provider="pacemaker" type="Dummy">{}</primitive></resources><constraints/>
-</configuration><status/></cib>"#,
-        meta("F", device_meta),
-        meta("R", resource_meta)
-    )
+    CibXml::with_nodes(&["A", "B"])
+        .options(&[("stonith-enabled", "true")])
+        .resources(primitive("F", "stonith:fence_scsi", device_meta))
+        .resources(primitive("R", "ocf:pacemaker:Dummy", resource_meta))
+        .to_string()
 }
 
 #[test]

@@ -74,7 +74,7 @@ impl<'c> Merge<'_, 'c> {
     /// Whether the existing device already has a value equivalent to the planned parameter.
     fn has_parameter(&self, own: &FenceDevice<'c>, device: &Device, parameter: &Parameter) -> bool {
         let cluster = &self.base.cluster;
-        let setting = cluster.device_parameter(own, &parameter.name);
+        let setting = own.parameter(&parameter.name);
         let is_same_text =
             setting.map(|setting| setting.value.as_str()) == parameter.value.as_deref();
         if parameter.name == DELAY && !is_same_text {
@@ -94,7 +94,7 @@ impl<'c> Merge<'_, 'c> {
 
     fn set_parameter(&mut self, own: &FenceDevice<'c>, device: &Device, parameter: &Parameter) {
         let primitive = own.resource.primitive;
-        let setting = self.base.cluster.device_parameter(own, &parameter.name);
+        let setting = own.parameter(&parameter.name);
         let setting =
             setting.filter(|setting| primitive.place.whole.contains(setting.pair.place.whole));
         match (setting, &parameter.value) {

@@ -206,7 +206,7 @@ impl WantedDevice<'_> {
                 continue;
             };
 
-            match reason_not_reusable(device, cluster, is_ours, owned.is_some()) {
+            match reason_not_reusable(device, is_ours, owned.is_some()) {
                 None => owned = Some(device.id().to_owned()),
                 Some(reason) => return Err(matching::foreign_device_error(device, node, reason)),
             }
@@ -224,13 +224,12 @@ impl WantedDevice<'_> {
 /// Returns the reason why a matching device cannot be reused, or `None` if it can.
 fn reason_not_reusable(
     device: &FenceDevice<'_>,
-    cluster: &Cluster<'_>,
     is_ours: bool,
     is_another: bool,
 ) -> Option<&'static str> {
     matching::foreign_reason(device, is_ours)
         .map(|(reason, _)| reason)
-        .or_else(|| matching::unpredictable_reason(device, cluster))
+        .or_else(|| matching::unpredictable_reason(device))
         .or(is_another.then_some(matching::DUPLICATE_REASON))
 }
 

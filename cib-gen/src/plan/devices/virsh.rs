@@ -121,6 +121,6 @@ fn current_value<'c>(
     name: &str,
 ) -> Option<&'c str> {
     let cluster = cluster?;
-    let setting = cluster.device_parameter(device.existing_device(cluster)?, name)?;
+    let setting = device.existing_device(cluster)?.parameter(name)?;
     Some(setting.value.as_str())
 }

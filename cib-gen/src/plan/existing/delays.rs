@@ -98,7 +98,7 @@ pub(in crate::plan) fn current_parameters(
     }
 
     Some([DELAY, DELAY_MAX].map(|name| {
-        let setting = cluster.device_parameter(existing, name);
+        let setting = existing.parameter(name);
         Parameter::optional(name, setting.map(|setting| setting.value.as_str()))
     }))
 }

@@ -54,7 +54,7 @@ impl<'w, 'c> DeviceMatcher<'w, 'c> {
         if let Some(other) = candidates.iter().find(|device| device.id() != found.id()) {
             return Err(self.second_device_error(found, other, node));
         }
-        if let Some(hidden) = unpredictable_reason(found, self.cluster) {
+        if let Some(hidden) = unpredictable_reason(found) {
             return Err(foreign_device_error(found, node, hidden));
         }
 
@@ -202,7 +202,7 @@ impl<'w, 'c> DeviceMatcher<'w, 'c> {
     /// Whether such a device is meant for these targets. One without a list must also ask this hypervisor.
     fn is_match_by_inferred_targets(&self, device: &FenceDevice<'_>) -> bool {
         let asks_same_daemon = DAEMON_SELECTORS.into_iter().all(|name| {
-            let setting = self.cluster.device_parameter(device, name);
+            let setting = device.parameter(name);
             setting.map(|setting| setting.value.as_str()) == self.hypervisor.parameter(name)
         });
         let suits_layout = self.hypervisor.layout == Layout::Hypervisor
@@ -350,11 +350,8 @@ fn connects_to(device: &FenceDevice<'_>, hypervisor: &Hypervisor, cluster: &Clus
 }
 
 /// Returns a reason if a rule controls the device's parameters, which makes its behaviour unpredictable.
-pub(crate) fn unpredictable_reason(
-    device: &FenceDevice<'_>,
-    cluster: &Cluster<'_>,
-) -> Option<&'static str> {
-    let mut settings = cluster.parameters_of(device).into_iter();
+pub(crate) fn unpredictable_reason(device: &FenceDevice<'_>) -> Option<&'static str> {
+    let mut settings = device.parameters().iter();
     let has_rules = settings.any(|setting| setting.conditional);
     has_rules.then_some("a rule controls its parameters")
 }

@@ -55,7 +55,7 @@ pub(super) fn has_foreign_settings(device: &FenceDevice<'_>, cluster: &Cluster<'
         Some(Agent::Xvm | Agent::Virt) => "hostlist",
     };
     let mut names = NEVER_WRITTEN.into_iter().chain([never_for_agent]);
-    if has_no_list(device) || names.any(|name| cluster.device_parameter(device, name).is_some()) {
+    if has_no_list(device) || names.any(|name| device.parameter(name).is_some()) {
         return true;
     }
 

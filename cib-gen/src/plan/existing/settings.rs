@@ -33,14 +33,14 @@ pub(in crate::plan) fn reconcile(
     cluster: &Cluster<'_>,
 ) -> Option<Note> {
     let existing = device.existing_device(cluster)?;
-    let settings = cluster.parameters_of(existing);
+    let settings = existing.parameters();
     let mut changes = keep_monitor(device, existing);
     if !spec.adopt {
         changes.clear();
     }
-    keep_spellings(device, &settings);
+    keep_spellings(device, settings);
 
-    for setting in &settings {
+    for setting in settings {
         let planned = device
             .parameters
             .iter()

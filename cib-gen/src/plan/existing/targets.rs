@@ -87,7 +87,7 @@ fn mapped_domain<'c>(
     if device.agent() != Agent::Libvirt.name() {
         return None;
     }
-    let value = |name| Some(cluster.device_parameter(device, name)?.value.as_str());
+    let value = |name| Some(device.parameter(name)?.value.as_str());
     let mapped = mapped_plug(value(HOST_MAP)?, node, cluster.version)?;
     let entries = host_domain_entries(value(HOSTLIST)?);
     if entries

@@ -91,7 +91,7 @@ fn without_password(uri: &str) -> Option<String> {
 /// Returns a warning for each device with a misspelt parameter. Its value may be a secret, so it is not copied.
 pub(crate) fn misspelt_parameters(cluster: &Cluster<'_>) -> Vec<Message> {
     let warnings = libvirt_devices(cluster).filter_map(|device| {
-let mut settings = cluster.parameters_of(device).into_iter();
+let mut settings = device.parameters().iter();
 let name = settings.find(|setting| check_known(device.agent(), setting.name).is_err())?.name;
 let text = format!("unknown parameter {} on `{}` was left out of the specification", quote_value(name), device.id());
 Some(Message::new(Kind::Warning, text, Some("follow cib-lint's advice to fix it in the configuration; then run `cib-gen spec` again")))
@@ -102,7 +102,7 @@ Some(Message::new(Kind::Warning, text, Some("follow cib-lint's advice to fix it 
 impl ExistingDevice<'_, '_> {
     /// Adds the device as it is, and returns what the user must correct. `None` if no edit of the specification would help.
     fn add_unchecked(&self, spec: &mut Spec) -> Option<Vec<Message>> {
-        if unpredictable_reason(self.device, self.cluster).is_some() {
+        if unpredictable_reason(self.device).is_some() {
             return None;
         }
 

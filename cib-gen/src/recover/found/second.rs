@@ -39,7 +39,7 @@ pub(super) fn recover_second_levels(spec: &mut Spec, cluster: &Cluster<'_>, note
         .find(|device| device.agent() == SBD_AGENT && ids::is_device_id(device.id(), SBD_NAME));
     spec.sbd = recover_diskless_sbd(spec, cluster);
     if let Some(device) = disks {
-        let paths = cluster.device_parameter(device, "devices");
+        let paths = device.parameter("devices");
         let paths = paths.map_or("", |paths| paths.value.as_str()).split(',');
         match Sbd::with_disks(paths.map(str::to_owned).collect(), recover_monitor(device)) {
             Ok(sbd) => spec.sbd = Some(sbd),
@@ -83,7 +83,7 @@ fn second_level_from_device(
     notes: &mut Vec<Note>,
 ) -> Result<SecondLevel, Problem> {
     let mut parameters = Vec::new();
-    for setting in cluster.parameters_of(device) {
+    for setting in device.parameters() {
         if second_level::is_managed_parameter(setting.name) {
             continue;
         }

@@ -38,7 +38,7 @@ pub(super) struct ExistingDevice<'f, 'c> {
 impl<'c> ExistingDevice<'_, 'c> {
     /// Returns the value of a device parameter, unless it is hidden.
     pub(super) fn parameter(&self, name: &str) -> Option<&'c str> {
-        let setting = self.cluster.device_parameter(self.device, name);
+        let setting = self.device.parameter(name);
         Some(setting.filter(|own| !own.is_hidden())?.value.as_str())
     }
 }

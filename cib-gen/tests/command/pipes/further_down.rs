@@ -2,6 +2,7 @@
 
 use cib_tests::run::as_root;
 use cib_tests::skip::require;
+use cib_tests::text::Assertions as _;
 use cib_tests::tools::Tool;
 
 use super::{REPLACE, assert_applied, assert_refused, has_cibadmin, run, young};
@@ -96,6 +97,6 @@ fn real_crm_keeps_the_services() {
         assert_refused(&script(flags, method), "", &young(WEB), "crm was stopped");
     }
     for (flags, method) in [("--format crmsh", "update"), ("--live", "xml replace")] {
-        assert!(assert_applied(&script(flags, method), "", &young(WEB)).contains("Dummy"));
+        assert_applied(&script(flags, method), "", &young(WEB)).assert_has("Dummy");
     }
 }

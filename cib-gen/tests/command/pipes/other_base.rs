@@ -2,6 +2,8 @@
 
 use cib_tests::run::as_root;
 use cib_tests::skip::skip_unless_required;
+use cib_tests::text::Assertions as _;
+use cib_tests::xml::with_option;
 
 use super::{GRANTED, REPLACE, assert_applied, assert_refused, has_cibadmin, run};
 use crate::bases::{ON, WEB, cib, meta, nodes, online, with_status};
@@ -23,14 +25,6 @@ fn edited(cib: &str) -> String {
     cib.replace(
         r#"epoch="5" num_updates="7""#,
         r#"epoch="6" num_updates="0""#,
-    )
-}
-
-fn with_option(cib: &str, name: &str, value: &str) -> String {
-    let end = "</cluster_property_set>";
-    cib.replace(
-        end,
-        &format!(r#"<nvpair id="{name}" name="{name}" value="{value}"/>{end}"#),
     )
 }
 
@@ -104,11 +98,9 @@ fn every_way_to_cibadmin_is_checked() {
 
     for force in ["--force", "--force=gen/base-differs"] {
         let (ran, after) = run(&pipe(force), &base, &target);
-        assert!(
-            ran.stderr.contains("warning: `cibadmin` would overwrite"),
-            "{ran:?}"
-        );
-        assert!(after.contains("fence-a") && !after.contains("mail"));
+        ran.assert_stderr_has("warning: `cibadmin` would overwrite");
+        after.assert_has("fence-a");
+        after.assert_lacks("mail");
     }
 }
 
@@ -179,15 +171,12 @@ fn newer_target_live_and_scope_are_left_to_cibadmin() {
         format!("{CIB_GEN} --uri {URI} --base base.xml a b | {REPLACE}; echo ${{PIPESTATUS[*]}}");
     let (ran, after) = run(&script, &base, &target);
     assert_eq!((&*ran.stdout, &after), ("0 103\n", &target));
-    assert!(
-        ran.stderr.contains("`cibadmin` will reject this"),
-        "{ran:?}"
-    );
+    ran.assert_stderr_has("`cibadmin` will reject this");
 
     let live = format!("export CIB_file=target.xml; gen --live | {REPLACE}");
-    assert!(assert_applied(&live, "", &target).contains("mail"));
+    assert_applied(&live, "", &target).assert_has("mail");
     let scoped = format!("{} --scope configuration", pipe(""));
-    assert!(!assert_applied(&scoped, &base, &target).contains("mail"));
+    assert_applied(&scoped, &base, &target).assert_lacks("mail");
 }
 
 /// This is `cib-gen | sudo cibadmin`.

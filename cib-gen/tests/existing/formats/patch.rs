@@ -8,6 +8,7 @@ use cib_model::value::Version;
 use cib_tests::cib_file::CibFile;
 use cib_tests::release::{downgrade, pacemaker_release};
 use cib_tests::skip::require;
+use cib_tests::text::Assertions as _;
 use cib_tests::tools::Tool;
 use proptest::prelude::*;
 
@@ -41,7 +42,7 @@ fn assert_applies_once(base: &str) {
     let patch = output_for_installed(Format::Patch, &spec(&["a", "b"]), &source);
     let file = |version: &str| {
         let moved = base.replace(r#"epoch="5" num_updates="7""#, version);
-        assert!(moved.contains(version));
+        moved.assert_has(version);
         CibFile::with(moved.as_bytes()).unwrap()
     };
 
@@ -49,7 +50,7 @@ fn assert_applies_once(base: &str) {
     let moved = file(r#"epoch="5" num_updates="77""#);
     assert_eq!(apply_patch(&moved, &patch).code, 0);
     let once = moved.text().unwrap();
-    assert!(once.contains(r#"epoch="6" num_updates="0""#), "{once}");
+    once.assert_has(r#"epoch="6" num_updates="0""#);
     assert_eq!(elements(&once), elements(&generated.document));
     assert_eq!(apply_patch(&moved, &patch).code, OLD);
     assert_eq!(moved.text().unwrap(), once);
@@ -61,7 +62,7 @@ fn assert_applies_once(base: &str) {
     // A second run gives an empty patch.
     let source = SourceFile::new("base", once.as_str());
     let nothing = output_for_installed(Format::Patch, &spec(&["a", "b"]), &source);
-    assert!(!nothing.contains("<change"), "{nothing}");
+    nothing.assert_lacks("<change");
     assert_eq!(apply_patch(&moved, &nothing).code, 0);
     assert_eq!(elements(&moved.text().unwrap()), elements(&once));
 }

@@ -2,6 +2,7 @@
 
 use cib_gen::{ClusterContext, Format};
 use cib_model::SourceFile;
+use cib_tests::text::Assertions as _;
 
 use crate::bases::{self, MONITOR, ON, cib, device, generate, nodes, output, spec};
 use crate::formats::{TICKET, VIP, emit_change, merge_cases};
@@ -21,7 +22,7 @@ fn formats_omit_status_and_unchanged_resources() {
         Format::Pcs,
     ] {
         let text = output(format, &spec(&["a", "b"]), &ClusterContext::of(&source)).unwrap();
-        assert!(!text.contains("node_state"), "{text}");
+        text.assert_lacks("node_state");
         let is_whole = format == Format::Configuration;
         assert_eq!(text.contains("vip"), is_whole, "{text}");
     }
@@ -44,7 +45,7 @@ fn json_plan_matches_schema_without_secrets() {
             let value: serde_json::Value = serde_json::from_str(&text).unwrap();
             let errors: Vec<_> = validator.iter_errors(&value).collect();
             assert!(errors.is_empty(), "{text}\n{errors:?}");
-            assert!(!text.contains("it's"), "{text}");
+            text.assert_lacks("it's");
             assert_eq!(
                 value["devices"].as_array().unwrap().len(),
                 generated.plan.devices.len()

@@ -11,6 +11,7 @@ use cib_model::{SourceFile, Version};
 use cib_tests::cib_file::CibFile;
 use cib_tests::release::downgrade;
 use cib_tests::skip::require;
+use cib_tests::text::Assertions as _;
 use cib_tests::tools::Tool;
 
 use crate::bases::{ON, cib, nodes, output, spec};
@@ -109,7 +110,8 @@ fn cibadmin_matches_modelled_version_check() {
     }
     let older = patch_of(&base(Some("2.1.5")));
     let newer = patch_of(&base(None));
-    assert!(older.contains("<source") && !newer.contains("<source"));
+    older.assert_has("<source");
+    newer.assert_lacks("<source");
     let exact = newer.replace(
         "<target",
         r#"<source admin_epoch="0" epoch="5" num_updates="7"/><target"#,
@@ -129,7 +131,7 @@ fn cibadmin_matches_modelled_version_check() {
                 format!(r#"epoch="{epoch}" num_updates="{updates}" admin_epoch="{admin_epoch}""#);
             let moved =
                 base(None).replace(r#"epoch="5" num_updates="7" admin_epoch="0""#, &version);
-            assert!(moved.contains(&version));
+            moved.assert_has(&version);
             let file = CibFile::with(moved.as_bytes()).unwrap();
             let expected = match check_version(&patch, cluster, cib_tests::pacemaker_release()) {
                 Verdict::Applied => 0,

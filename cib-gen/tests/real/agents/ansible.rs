@@ -4,6 +4,7 @@ use std::fs;
 
 use cib_tests::cluster::NODES;
 use cib_tests::run::RunOutput;
+use cib_tests::text::Assertions as _;
 use cib_tests::tools::Tool;
 
 use super::site::{HOST, TestSite};
@@ -67,10 +68,8 @@ fn ansible_applies_a_key_only_if_every_node_can_use_it() {
     let assert_stops = |reason: &str| {
         let ran = play(&site);
         assert!(ran.code != 0 && ran.stdout.contains(reason), "{ran:?}");
-        assert!(
-            ran.stdout.contains("fatal: [node2]") && !ran.stdout.contains("fatal: [node1]"),
-            "{ran:?}"
-        );
+        ran.assert_stdout_has("fatal: [node2]");
+        ran.assert_stdout_lacks("fatal: [node1]");
         assert_eq!(configuration(), before);
     };
 
@@ -110,7 +109,7 @@ fn ansible_applies_a_key_only_if_every_node_can_use_it() {
         ran.code != 0 && ran.stdout.contains("no-quorum-ignored"),
         "{ran:?}"
     );
-    assert!(!configuration().contains("/new-key"));
+    configuration().assert_lacks("/new-key");
     site.on_node(
         second,
         &format!("ln -sf {CIB_GEN} /run/bin; {policy} --delete"),

@@ -4,6 +4,7 @@ use cib_gen::internal::{Checklist, Item, Section, checklist};
 use cib_gen::{ClusterContext, Encryption, Spec};
 use cib_tests::cluster::Containers;
 use cib_tests::run::RunOutput;
+use cib_tests::text::Assertions as _;
 
 use super::page;
 use super::user::{apply_spec, boot_identity, wait_for, wait_for_all};
@@ -72,16 +73,13 @@ fn check_harmless_tests(cluster: &Containers, list: &Checklist) {
             "{ran:?}"
         );
     }
-    assert!(!ran.stdout.contains("Failed"), "{ran:?}");
+    ran.assert_stdout_lacks("Failed");
     for (at, node) in NODES.iter().enumerate() {
         let own = [list.nodes[at + 1].clone()];
         let (ran, _) = run_checklist_command(cluster, node, &own, "crm_node");
         assert_eq!((ran.code, ran.stdout.trim()), (0, *node), "{ran:?}");
         let (ran, _) = run_checklist_command(cluster, node, &own, "tr ");
-        assert!(
-            ran.stdout.contains(&format!("LIBVIRT_LXC_NAME={node}\n")),
-            "{ran:?}"
-        );
+        ran.assert_stdout_has(&format!("LIBVIRT_LXC_NAME={node}\n"));
     }
     let (ran, prints) =
         run_checklist_command(cluster, NODES[0], &list.nodes, "corosync-quorumtool");
@@ -108,13 +106,9 @@ fn check_disruptive_tests(cluster: &Containers, list: &Checklist) {
     let (ran, prints) = run_checklist_command(cluster, NODES[0], &list.drill, &command);
     assert_eq!(ran.code, 0, "{ran:?}");
     let told = format!("reboot of {} successful", NODES[1]);
-    assert!(prints.contains(&told), "{prints}");
-    assert!(ran.stdout.contains(&told), "{ran:?}");
-    assert!(
-        ran.stdout
-            .contains(&format!("Online: [ {} ]", NODES.join(" "))),
-        "{ran:?}"
-    );
+    prints.assert_has(&told);
+    ran.assert_stdout_has(&told);
+    ran.assert_stdout_has(&format!("Online: [ {} ]", NODES.join(" ")));
     // The protected node is fenced last.
     let first = list.drill[2].items[0].proof.as_ref().unwrap();
     assert_eq!(

@@ -3,6 +3,7 @@
 
 use cib_tests::cluster::{Containers, Site};
 use cib_tests::run::Invocation;
+use cib_tests::text::Assertions as _;
 
 use super::page::Section;
 use super::user::{apply_spec, boot_identity, crash, crm_mon_lists, fence, wait_for, wait_for_all};
@@ -45,7 +46,7 @@ fn check_unresponsive_hypervisor(cluster: &Containers) {
         now.is_some() && now != neighbour && boot_identity(cluster, "a1").is_some()
     });
     wait_for_all(cluster, "b1", DEVICES);
-    assert!(!cluster.boards().contains("h2"), "{}", cluster.boards());
+    cluster.boards().assert_lacks("h2");
 }
 
 /// Cuts the power of a hypervisor, and asserts that the cluster fences it and recovers.
@@ -56,7 +57,7 @@ fn check_powered_off_hypervisor(cluster: &Containers) {
         cluster.boards().len() > asked
     });
     wait_for_all(cluster, "b1", DEVICES);
-    assert!(!cluster.boards().contains("h2"), "{}", cluster.boards());
+    cluster.boards().assert_lacks("h2");
 }
 
 fn kill(pkill: Invocation, program: &str) {

@@ -4,6 +4,7 @@ mod lab;
 mod race;
 mod steps;
 
+use cib_tests::text::Assertions as _;
 use serde_json::Value;
 
 use self::lab::{FIRST, Lab, NEW, SECOND};
@@ -78,14 +79,14 @@ fn recipes_reset_no_node_and_end_with_working_fencing() {
     review(&lab, &["two"], "prepared");
     let printed = follow(&lab, &steps[COMMIT..]);
     review(&lab, &["two", "prepared"], "three");
-    assert!(printed.contains("3 of 3 nodes can be fenced"), "{printed}");
+    printed.assert_has("3 of 3 nodes can be fenced");
 
     lab.move_service(NEW);
     lab.members.pop();
     follow(&lab, &page.steps("Remove a guest"));
     review(&lab, &["three"], "two-again");
     let configuration = lab.run(FIRST, "cibadmin --query --scope configuration");
-    assert!(!configuration.contains(NEW), "{configuration}");
+    configuration.assert_lacks(NEW);
 
     let printed = follow(&lab, &page.steps("Change the agent"));
     for action in &page.steps("Change the agent")[4].actions {
@@ -95,7 +96,7 @@ fn recipes_reset_no_node_and_end_with_working_fencing() {
         );
     }
     let configuration = lab.run(FIRST, "cibadmin --query --scope configuration");
-    assert!(!configuration.contains("external/"), "{configuration}");
+    configuration.assert_lacks("external/");
 
     follow(&lab, &page.steps("Rotate the key"));
     lab.site
@@ -114,7 +115,7 @@ fn restart_of_pacemaker_fences_a_new_guest() {
     lab.members.push(NEW);
     let printed = follow(&lab, &page.steps("Add a guest")[..3]);
     for warning in ["`node3` has not joined yet", "corosync-not-reloaded"] {
-        assert!(printed.contains(warning), "{printed}");
+        printed.assert_has(warning);
     }
 
     let before = lab.lives()[2];
@@ -160,16 +161,13 @@ fn recover_from_failed_fencing(lab: &Lab) {
     };
     assert_eq!(confirm, "stonith_admin --confirm node2");
     let failed = lab.try_run(FIRST, probe).stdout;
-    assert!(failed.contains("libvirt is not running"), "{failed}");
+    failed.assert_has("libvirt is not running");
 
     lab.site.on_hypervisor("start_libvirtd");
     let passed = lab.try_run(FIRST, probe);
-    assert!(
-        passed.code == 1
-            && passed.stdout.contains("The probe passed for 2 of 2 nodes")
-            && passed.stdout.contains(retry),
-        "{passed:?}"
-    );
+    assert_eq!(passed.code, 1, "{passed:?}");
+    passed.assert_stdout_has("The probe passed for 2 of 2 nodes");
+    passed.assert_stdout_has(retry);
     lab.run(FIRST, retry);
     wait_for(cluster, "the service has failed over", |_| {
         !lab.service_starts()[0].is_empty()

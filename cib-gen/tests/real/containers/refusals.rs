@@ -1,6 +1,7 @@
 //! Adds fencing to live clusters with which something is already wrong, and follows the advice of each refusal.
 
 use cib_tests::cluster::{Containers, Site};
+use cib_tests::text::Assertions as _;
 
 use super::advice::{
     DEVICE, assert_fails_over, copy_conf, edit_conf, follow, run, run_on, start, start_qnetd,
@@ -171,7 +172,7 @@ fn lost_node_that_corosync_lacks_is_confirmed_and_removed() {
     follow(&cluster, &refusal(&cluster, SPEC, "--confirm c"), Some("c"));
     apply_and_crash(&cluster, SPEC);
     let nodes = run(&cluster, "cibadmin --query --scope nodes");
-    assert!(!nodes.contains(r#"uname="c""#), "{nodes}");
+    nodes.assert_lacks(r#"uname="c""#);
 }
 
 #[test]
@@ -261,7 +262,7 @@ fn failing_devices_leave_the_service_running() {
             == 2
     });
     cluster.settle().unwrap();
-    assert!(!cluster.status("a").unwrap().contains("standby"));
+    cluster.status("a").unwrap().assert_lacks("standby");
     wait_for_service(&cluster, "b");
 
     on_both("umount /usr/bin/virsh");

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use cib_tests::cluster::{Containers, Site};
+use cib_tests::text::Assertions as _;
 
 use super::plans::announced;
 use super::user::{apply_spec, assert_lint_passes, assert_unchanged, crash, shell};
@@ -62,7 +63,7 @@ fn repaired_cluster_passes_lint_and_fences() {
     run("a", "crm --force configure alert actions /run/alert");
     let report = run("a", "cib-lint --live --format json || :");
     for (rule, _) in MISTAKES {
-        assert!(report.contains(rule), "{rule}: {report}");
+        report.assert_has(rule);
     }
 
     let plan = run(
@@ -107,10 +108,7 @@ fn devices_of_the_article_are_adopted_and_fence() {
     let spec = run(&format!("{CIB_GEN} spec --live"), "").stdout;
     let adopt = format!("{CIB_GEN} --live --adopt --allow-insecure -");
     let advice = run(&adopt, &spec).stderr;
-    assert!(
-        advice.contains(r#"set `no-quorum-policy = "stop"`"#),
-        "{advice}"
-    );
+    advice.assert_has(r#"set `no-quorum-policy = "stop"`"#);
     let spec = spec.replace(r#""ignore""#, r#""stop""#);
     run(&format!("{adopt} | cibadmin --replace --xml-pipe"), &spec);
     cluster.settle().unwrap();

@@ -59,10 +59,8 @@ fn apply_during(scenario: &Scenario, action: &str, trigger: impl FnOnce()) {
     });
 
     let ran = scenario.pipe();
-    assert!(
-        ran.code == 2 && ran.stderr.contains("is in progress"),
-        "{ran:?}"
-    );
+    assert_eq!(ran.code, 2, "{ran:?}");
+    ran.assert_stderr_has("is in progress");
     scenario.patch();
 
     // Give the cluster time to react. It cannot settle before the action ends.
@@ -372,7 +370,7 @@ fn refuses_to_enable_fencing_after_failed_stop() {
     let (state, configuration) = (scenario.state(), scenario.configuration());
     let ran = scenario.pipe();
     assert_eq!(ran.code, 2, "{ran:?}");
-    assert!(ran.stderr.contains("--force"), "{ran:?}");
+    ran.assert_stderr_has("--force");
     scenario.assert_state(&state);
     assert_eq!(scenario.configuration(), configuration);
 

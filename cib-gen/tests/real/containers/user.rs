@@ -40,7 +40,7 @@ pub(crate) fn assert_unchanged(cluster: &Containers, node: &str, spec: &str) {
     let diff = format!("{CIB_GEN} --live --diff --allow-insecure -");
     let ran = shell(cluster, node, &diff, spec);
     assert_eq!((ran.code, &*ran.stdout), (0, ""), "{ran:?}");
-    assert!(ran.stderr.contains("nothing to change"), "{ran:?}");
+    ran.assert_stderr_has("nothing to change");
 }
 
 /// Returns the path of `cib-lint`, or skips the check if it was not built.

@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use cib_tests::cluster::{Containers, Site};
+use cib_tests::text::Assertions as _;
 
 use super::user::{apply_spec, shell, wait_for};
 use crate::common::CIB_GEN;
@@ -79,7 +80,7 @@ fn monitoring_predicts_lost_takeover_and_lost_quorum() {
     run("stonith_admin --fence c", "");
     wait_for_text("OFFLINE: [ c ]");
     cluster.settle().unwrap();
-    assert!(!cluster.status("a").unwrap().contains("Promoted: ["));
+    cluster.status("a").unwrap().assert_lacks("Promoted: [");
     expect(2, "allows no promotion");
 
     run(

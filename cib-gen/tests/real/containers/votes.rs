@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use cib_tests::cluster::{Containers, Site};
+use cib_tests::text::Assertions as _;
 use serde_json::Value;
 
 use super::advice::{
@@ -91,10 +92,8 @@ impl Lab {
         );
         let changed = format!("monitor-interval = '90s'\n{SPEC}");
         let text = run_on(&self.cluster, "a", &script, &changed);
-        assert!(
-            !text.contains("corosync-not-reloaded") && !text.contains("qdevice-not-voting"),
-            "{text}"
-        );
+        text.assert_lacks("corosync-not-reloaded");
+        text.assert_lacks("qdevice-not-voting");
         text
     }
 }
@@ -216,17 +215,14 @@ fn expired_ban_of_a_shared_device_is_removed() {
             crm_resource --ban --resource fence-10.77.0.1 --node a --lifetime PT10S; sleep 12"
         ),
     );
-    assert!(!run(&lab.cluster, "stonith_admin --list-registered").contains("fence-10.77.0.1"));
+    run(&lab.cluster, "stonith_admin --list-registered").assert_lacks("fence-10.77.0.1");
     let probe = shell(
         &lab.cluster,
         "a",
         &format!("{} fencing --live --probe", lab.cib_lint),
         "",
     );
-    assert!(
-        probe.stdout.contains("`crm_resource --clear --expired`"),
-        "{probe:?}"
-    );
+    probe.assert_stdout_has("`crm_resource --clear --expired`");
     lab.assert_advice_works("rule-expired", None);
 }
 
@@ -236,12 +232,9 @@ fn healthy_votes_cause_no_warning_or_refusal() {
     let Some(lab) = Lab::pair("two_node: 1") else {
         return;
     };
-    assert!(!lab.assert_quiet("").contains("assumed"));
+    lab.assert_quiet("").assert_lacks("assumed");
     let text = lab.assert_quiet("setpriv --reuid=65534 --regid=65534 --groups=haclient");
-    assert!(
-        text.contains("assumed: the running corosync has loaded"),
-        "{text}"
-    );
+    text.assert_has("assumed: the running corosync has loaded");
     for command in [
         "cib-lint status --live --format nagios",
         "cib-lint status --live --format prometheus",
@@ -290,10 +283,7 @@ fn lone_node_cancels_the_wait_and_fences_its_peer() {
         .iter()
         .find(|[rule, _]| rule == "quorum-lost")
         .unwrap();
-    assert!(
-        help.contains("on `a` only: Pacemaker then fences `b`"),
-        "{help}"
-    );
+    help.assert_has("on `a` only: Pacemaker then fences `b`");
     follow(&lab.cluster, help, Some("b"));
     wait_for_service(&lab.cluster, "a");
     assert!(
@@ -417,31 +407,22 @@ fn advice_in_a_lasting_split_spares_the_serving_node() {
     );
 
     let status = shell(cluster, "b", &format!("{} status --live", lab.cib_lint), "").stdout;
-    assert!(
-        status.starts_with("The only service is not running on b: "),
-        "{status}"
-    );
+    status.assert_starts("The only service is not running on b: ");
     let on_rebooted = lab.alarms_on("b");
     assert!(
         on_rebooted.iter().any(|[rule, _]| rule == "quorum-lost"),
         "{on_rebooted:?}"
     );
     for [_, help] in on_rebooted {
-        assert!(
-            help.starts_with("`a` may still be running the services"),
-            "{help}"
-        );
+        help.assert_starts("`a` may still be running the services");
         follow_on(cluster, "b", &help, None);
     }
     // The serving node at most advises to start the cluster on `b`, where it already runs.
     assert_eq!(lab.alarms(), Vec::<[String; 2]>::new());
     let status = shell(cluster, "a", &format!("{} status --live", lab.cib_lint), "").stdout;
-    assert!(
-        status.contains("offline")
-            && !status.contains("stonith_admin")
-            && !status.contains("cmapctl"),
-        "{status}"
-    );
+    status.assert_has("offline");
+    status.assert_lacks("stonith_admin");
+    status.assert_lacks("cmapctl");
     run_on(cluster, "b", "pgrep --exact pacemakerd", "");
 
     // A change on this side would later replace those of the serving one, or be lost.
@@ -557,10 +538,7 @@ fn failed_device_is_probed_and_cleaned_up() {
     lab.cluster.settle().unwrap();
 
     let [_, help] = &lab.alarms()[0];
-    assert!(
-        help.starts_with("run `cib-lint fencing --live --probe` on `a`"),
-        "{help}"
-    );
+    help.assert_starts("run `cib-lint fencing --live --probe` on `a`");
     let probe = format!("{} fencing --live --probe", lab.cib_lint);
     assert_eq!(shell(&lab.cluster, "a", &probe, "").code, 1);
     run(&lab.cluster, &format!("umount /usr/bin/virsh; {probe}"));

@@ -6,7 +6,6 @@ mod incomplete;
 mod reports;
 mod test_data;
 
-use cib_model::SourceFile;
 use ending::print_ending;
 use fixing::prepare_sources;
 use incomplete::print_not_checked;
@@ -18,7 +17,7 @@ use crate::cli::args::{Color, Format, LintArgs};
 use crate::cli::input::{self, Input, InputError, InputFile, Inputs, fencing_history};
 use crate::cli::output::{self, ReportData, Stream, overwrite};
 use crate::cli::parallel::Parallel;
-use crate::cli::settings::scope::{self, ClusterJob, SettingsScope};
+use crate::cli::settings::scope::{self, SettingsScope};
 use crate::cli::{CommandResult, EXIT_CLEAN, EXIT_ERROR, EXIT_FINDINGS, baseline};
 use crate::input::{Note, multiple_cibs_note};
 use crate::report::gate::Gate;
@@ -80,8 +79,17 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
         .iter()
         .map(|scope| run_scope(scope, &scopes))
         .collect();
-    let run_jobs = run_jobs(&jobs);
-    let mut run = Run::lint(&run_scopes, &run_jobs, not_checked, Parallel);
+    // A report without files still lists the rules.
+    let no_files = [Job {
+        scope: 0,
+        files: Vec::new(),
+    }];
+    let run_jobs = if jobs.is_empty() {
+        &no_files[..]
+    } else {
+        &jobs
+    };
+    let mut run = Run::lint(&run_scopes, run_jobs, not_checked, Parallel);
     baseline::apply_all(&scopes, &copies, &mut run)?;
     coverage.excuse_unread_commands(&scopes, &mut run);
     let Finished {
@@ -158,7 +166,7 @@ fn read_inputs(args: &LintArgs) -> Inputs {
 }
 
 /// Returns where the report goes: to stderr if stdout carries the fixed text.
-fn report_stream(args: &LintArgs, jobs: &[ClusterJob<InputFile>]) -> Stream {
+fn report_stream(args: &LintArgs, jobs: &[Job<InputFile>]) -> Stream {
     let reads_stdin = jobs
         .iter()
         .flat_map(|job| &job.files)
@@ -176,25 +184,11 @@ fn run_scope<'s>(scope: &'s SettingsScope, all: &[SettingsScope]) -> Scope<'s> {
     let is_inherited = all.iter().any(|other| other.extends(scope));
     Scope {
         linter: &scope.linter,
+        detail: scope.detail(),
         settings: scope.settings.as_ref().filter(|_| !is_inherited),
         gate: Gate {
             fail_on: args.fail_on.map(Into::into).or(Gate::default().fail_on),
             strict: args.strict,
         },
     }
-}
-
-/// Returns at least one job, so that a report without files still lists the rules.
-fn run_jobs(jobs: &[ClusterJob<SourceFile>]) -> Vec<Job<'_>> {
-    if jobs.is_empty() {
-        return vec![Job {
-            scope: 0,
-            sources: &[],
-        }];
-    }
-    let jobs = jobs.iter().map(|job| Job {
-        scope: job.scope,
-        sources: &job.files,
-    });
-    jobs.collect()
 }

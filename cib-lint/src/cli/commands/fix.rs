@@ -11,11 +11,13 @@ use cib_rules::Safety;
 use crate::cli::args::Color;
 use crate::cli::input::{Input, InputFile};
 use crate::cli::output::{self, OutputError, Stream};
-use crate::cli::settings::scope::{ClusterJob, SettingsScope};
+use crate::cli::settings::scope::SettingsScope;
 use crate::cli::{EXIT_CLEAN, EXIT_ERROR, EXIT_FINDINGS};
 use crate::fix::{Attempt, FixError, FixRejection, Fixed, can_edit};
+use crate::linter::LintOptions;
 use crate::report::hints::{DIFF, FIX, UNSAFE_FIXES};
 use crate::report::not_checked::lines;
+use crate::run::Job;
 use crate::system::atomic_write::{self, WriteError};
 use crate::system::diff;
 use crate::text::sanitize::plain;
@@ -82,7 +84,7 @@ pub(in crate::cli) fn is_wanted(read: &InputFile) -> bool {
 /// Fixes one file of a cluster.
 pub(in crate::cli) fn apply(
     source: &SourceFile,
-    job: &ClusterJob<InputFile>,
+    job: &Job<InputFile>,
     scope: &SettingsScope,
 ) -> Result<Fixed, FixError> {
     // The text of a play is joined from several files.
@@ -93,7 +95,7 @@ pub(in crate::cli) fn apply(
     let files = job.files.iter().map(|file| &file.source);
     scope
         .linter
-        .fix_in_cluster(source, files, scope.args.fixes.min_safety())
+        .fix_with_detail(source, files, scope.args.fixes.min_safety(), scope.detail())
 }
 
 /// Writes the fixed text back to its file. Standard input is always copied to stdout, even if unchanged.
@@ -184,7 +186,7 @@ fn describe_attempt(fixed: &Fixed, attempt: &Attempt) -> String {
 /// Prints the diff of all fixes, and returns the exit status. A non-empty diff gives 1.
 pub(in crate::cli) fn diff(
     scopes: &[SettingsScope],
-    jobs: &[ClusterJob<InputFile>],
+    jobs: &[Job<InputFile>],
     mut is_complete: bool,
     is_quiet: bool,
     color: Color,
@@ -208,9 +210,11 @@ pub(in crate::cli) fn diff(
                 }
             };
             print_rejected(&fixed);
-            let review = linter
-                .without_previews()
-                .lint_with_verdicts(std::slice::from_ref(&fixed.source));
+            let review = linter.lint(
+                std::slice::from_ref(&fixed.source),
+                None,
+                LintOptions::VERDICTS,
+            );
             output::print_messages(&lines::unread_lines(&review.not_checked));
             is_complete &= review.is_complete();
             is_same &= before.text() == fixed.source.text();
@@ -245,7 +249,7 @@ pub(in crate::cli) fn diff(
 /// many to try.
 pub(in crate::cli) fn count_unsafe_fixes(
     fixed: &Fixed,
-    job: &ClusterJob<InputFile>,
+    job: &Job<InputFile>,
     scope: &SettingsScope,
 ) -> Option<usize> {
     if scope.args.fixes.min_safety() != Safety::Safe {

@@ -10,14 +10,16 @@ use foldhash::HashSet;
 
 use crate::cli::args::{InitArgs, LintArgs};
 use crate::cli::input::{self, InputError, InputFile};
-use crate::cli::settings::scope::{self, ClusterJob, SettingsScope};
+use crate::cli::settings::scope::{self, SettingsScope};
 use crate::cli::settings::{self, NAME};
 use crate::cli::{CommandResult, EXIT_CLEAN, EXIT_ERROR, output};
+use crate::linter::LintOptions;
 use crate::linter::analysis::free_xml_trees;
 use crate::linter::review::Review;
 use crate::linter::shared_machines::{self, Linted};
 use crate::report::not_checked::Cause;
 use crate::report::{FileReport, ReportedFinding};
+use crate::run::Job;
 use crate::system::atomic_write::{self, WriteError};
 use crate::text::sanitize::plain;
 
@@ -83,17 +85,13 @@ fn name(path: &Path) -> String {
 /// accepted for one cluster is not accepted for the others.
 fn findings(
     scopes: &[SettingsScope],
-    jobs: &[ClusterJob<InputFile>],
+    jobs: &[Job<InputFile>],
 ) -> Result<BTreeMap<PathBuf, Vec<ReportedFinding>>, InitError> {
-    let linters: Vec<_> = scopes
-        .iter()
-        .map(|scope| scope.linter.without_previews())
-        .collect();
     let mut linted = Vec::new();
     for job in jobs {
         let sources: Vec<_> = job.files.iter().map(|file| file.source.clone()).collect();
-        let linter = &linters[job.scope];
-        let review = linter.lint_with_verdicts(&sources);
+        let linter = &scopes[job.scope].linter;
+        let review = linter.lint(&sources, None, LintOptions::VERDICTS);
         ensure_parsed(&review)?;
         free_xml_trees(&sources);
         linted.push((review, sources, linter));

@@ -1,4 +1,6 @@
 //! The steps that the commands with a report on a cluster share.
+//!
+//! For `drill`, `fencing` and `status`, `selection` finds the clusters of a folder, and `several` joins their reports.
 
 pub(super) mod selection;
 mod several;

@@ -4,8 +4,9 @@ use std::path::{Path, PathBuf};
 
 use super::{NAME, is_settings_file, relative_path};
 use crate::report::not_checked::{Cause, NotChecked, Omission, Topic};
+use crate::settings::Settings;
+use crate::settings::files::ChainedFile;
 use crate::settings::files::{is_same_file, shortest_path};
-use crate::settings::{ChainedFile, Settings};
 use crate::text::sanitize::plain;
 
 /// Returns the entry for the nearest file that these settings hide. `is_strict` tells whether it fails the run.

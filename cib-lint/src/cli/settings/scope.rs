@@ -13,9 +13,9 @@ use crate::cli::output::{Stream, overwrite};
 use crate::cli::{agents, select, settings};
 use crate::drill::known_case::KnownCase;
 use crate::linter::config::system_time;
-use crate::linter::preview::Previews;
-use crate::linter::{Config, Linter};
+use crate::linter::{Config, Detail, Linter};
 use crate::report::not_checked::NotChecked;
+use crate::run::Job;
 use crate::settings::Settings;
 use crate::settings::files::is_same_file;
 use crate::settings::values::conflicting_profiles;
@@ -35,14 +35,8 @@ pub(in crate::cli) struct SettingsScope {
     pub(in crate::cli) hidden: Option<NotChecked>,
 }
 
-/// The files of a cluster, and the index of its scope.
-pub(in crate::cli) struct ClusterJob<F> {
-    pub(in crate::cli) scope: usize,
-    pub(in crate::cli) files: Vec<F>,
-}
-
 /// The scopes, at least one, and the clusters in their order.
-type ScopesAndJobs = (Vec<SettingsScope>, Vec<ClusterJob<InputFile>>);
+type ScopesAndJobs = (Vec<SettingsScope>, Vec<Job<InputFile>>);
 
 /// Reads the settings of each cluster.
 pub(in crate::cli) fn assign(
@@ -59,7 +53,7 @@ pub(in crate::cli) fn assign(
             paths.push(path);
             paths.len() - 1
         });
-        jobs.push(ClusterJob { scope, files });
+        jobs.push(Job { scope, files });
     }
 
     if paths.is_empty() {
@@ -179,15 +173,40 @@ impl SettingsScope {
             Some(it) => (it.config, it.known_cases, it.included, Some(it.source)),
             None => Default::default(),
         };
-        let config = with_flags(of_file, &args, files)?;
+        let mut linter = Linter::new(with_flags(of_file, &args, files)?);
+        if is_alone {
+            linter = linter.with_all_processors();
+        }
         Ok(Self {
-            linter: linter(config, &args, is_alone),
+            args,
+            settings,
+            linter,
             known_cases,
             included,
             hidden,
-            settings,
-            args,
         })
+    }
+
+    /// Returns how much the chosen formats show of each finding.
+    pub(in crate::cli) fn detail(&self) -> Detail {
+        let args = &self.args;
+        let has_only =
+            |formats: &[Format]| args.formats(Stream::Stdout).all(|it| formats.contains(&it));
+        // The statistics count the fixes, and a baseline compares fingerprints.
+        let needs_details =
+            args.fixes.fix || args.fixes.diff || args.statistics || args.baseline.is_some();
+
+        if has_only(&[Format::Concise]) && !needs_details {
+            Detail::Brief
+        } else if has_only(&[Format::Concise, Format::Checkstyle])
+            && !(args.statistics && args.fixes.fix)
+        {
+            Detail::Advice
+        } else if has_only(&[Format::Concise, Format::Fancy]) && !args.verbose {
+            Detail::Terminal
+        } else {
+            Detail::All
+        }
     }
 
     /// Returns whether the settings of this scope inherit those of another.
@@ -241,29 +260,4 @@ fn with_flags<'r>(
         ..config
     }
     .running_on(args.settings.platform.or(config.current_platform)))
-}
-
-/// Builds a linter that skips the work that this run does not need.
-fn linter(config: Config, args: &LintArgs, is_alone: bool) -> Linter {
-    let mut linter = Linter::new(config);
-    if is_alone {
-        linter = linter.with_all_processors();
-    }
-    let has_only =
-        |formats: &[Format]| args.formats(Stream::Stdout).all(|it| formats.contains(&it));
-    if has_only(&[Format::Concise, Format::Checkstyle]) && !(args.statistics && args.fixes.fix) {
-        linter = linter.with_previews(Previews::None);
-    } else if has_only(&[Format::Concise, Format::Fancy]) && !args.verbose {
-        linter = linter.with_previews(Previews::Terminal);
-    }
-    // Fixing lints the file repeatedly, and the statistics count the fixes.
-    if args.fixes.fix || args.fixes.diff || args.statistics {
-        return linter;
-    }
-
-    // A linter without details computes no fingerprints.
-    if args.baseline.is_none() && has_only(&[Format::Concise]) {
-        linter = linter.without_details();
-    }
-    linter
 }

@@ -95,7 +95,7 @@ fn now_uses_alias(new: &Cluster<'_>, dependent: &str, need: &Need<'_, '_>) -> bo
     ) else {
         return false;
     };
-    new.parameter(primitive, old.name).is_some_and(|setting| {
+    primitive.parameter(old.name).is_some_and(|setting| {
         let value = setting.value.as_str();
         value != old.value.as_str() && ALIASES.iter().any(|prefix| value.starts_with(prefix))
     })

@@ -1,4 +1,6 @@
 //! The one table of what each gate does with each kind of consequence.
+//!
+//! It has no wildcard, so a new kind does not compile until every gate has decided.
 
 use super::Kind;
 

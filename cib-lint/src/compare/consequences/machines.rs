@@ -278,11 +278,11 @@ fn machine<'r>(node: &'r str, device: &'r Device, cluster: &'r Cluster<'r>) -> O
         // Any hypervisor can answer a multicast address.
         Some(_) if known.is_some_and(|agent| agent.through == Some(Through::Multicast)) => None,
         Some(endpoint) => endpoint.host.as_deref(),
-        None => usual_address(definition.filter(|_| known.is_none())?, cluster),
+        None => usual_address(definition.filter(|_| known.is_none())?),
     };
     Some(Machine {
         host,
-        selectors: definition.map_or_else(Vec::new, |device| selectors(cluster, device)),
+        selectors: definition.map_or_else(Vec::new, |device| selectors(device)),
         plug: device.plug.as_deref().unwrap_or(node),
         kind,
         device: definition,
@@ -290,8 +290,8 @@ fn machine<'r>(node: &'r str, device: &'r Device, cluster: &'r Cluster<'r>) -> O
 }
 
 /// Returns the address of an unknown agent, if it has the parameter that most agents use for it.
-fn usual_address<'r>(device: &FenceDevice<'r>, cluster: &Cluster<'r>) -> Option<&'r str> {
+fn usual_address<'r>(device: &FenceDevice<'r>) -> Option<&'r str> {
     let names = ["ip", "ipaddr"].into_iter();
-    let mut settings = names.filter_map(|name| cluster.device_parameter(device, name));
+    let mut settings = names.filter_map(|name| device.parameter(name));
     Some(settings.next()?.value.as_str())
 }

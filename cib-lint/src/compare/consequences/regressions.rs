@@ -42,8 +42,8 @@ impl Side<'_, '_> {
         // The lint can differ, because it takes the release from this side, and has the history of the fencer.
         let linted = self
             .project
-            .analysed
-            .and_then(|_| self.analysed(other, linter)?.cib());
+            .loaded
+            .and_then(|_| self.loaded(other, linter)?.cib());
         let found = match linted.filter(|cib| are_interpreted_alike(cib.cluster(), &cluster)) {
             Some(cib) => {
                 FencingFindings::with_cache(cib.cluster(), companions, hosts, config, &cib.cache)

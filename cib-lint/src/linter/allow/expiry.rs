@@ -8,12 +8,13 @@ const DAY: i64 = 24 * 60 * 60;
 
 /// The last day on which an allow accepts findings. Days end at midnight UTC, so that all machines agree.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Expiry {
+pub struct Expiry {
     days_since_epoch: i64,
 }
 
 impl Expiry {
-    pub(crate) fn on_day_of(time: DateTime) -> Self {
+    /// Returns the day that contains this time.
+    pub fn on_day_of(time: DateTime) -> Self {
         Self {
             days_since_epoch: time.epoch_seconds().div_euclid(DAY),
         }

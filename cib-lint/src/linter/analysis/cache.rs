@@ -8,7 +8,7 @@ use cib_rules::internal::{Classification, Skip, classify, lower_if_filtered, low
 use cib_rules::{Category, Context, Rule};
 use foldhash::HashMap;
 
-use super::AnalysedCib;
+use super::OwnedCluster;
 
 /// The most text that the kept copies of one CIB may have, apart from the latest. Their analysis needs about 25 times as much memory.
 const MAX_BYTES_OF_COPIES: usize = 128 << 10;
@@ -18,7 +18,7 @@ const MAX_BYTES_OF_COPIES: usize = 128 << 10;
 pub(crate) struct AnalysisCache {
     results: Mutex<HashMap<Key, RuleResult>>,
     /// A correction is often tried three times: for its consequences, for what it reveals, and as a fix.
-    copies: Mutex<Vec<(Vec<Edit>, AnalysedCib)>>,
+    copies: Mutex<Vec<(Vec<Edit>, OwnedCluster)>>,
 }
 
 /// The id of a rule, and whether it has left out the work that the verdicts do not need.
@@ -52,15 +52,15 @@ impl AnalysisCache {
     pub(super) fn copy(
         &self,
         edits: &[Edit],
-        make: impl FnOnce() -> Option<AnalysedCib>,
-    ) -> Option<AnalysedCib> {
+        make: impl FnOnce() -> Option<OwnedCluster>,
+    ) -> Option<OwnedCluster> {
         let mut copies = lock(&self.copies);
         if let Some((_, copy)) = copies.iter().find(|(known, _)| known == edits) {
             return Some(copy.clone());
         }
 
         // Free the latest copy before the next one is made, so that keeping it does not raise the peak.
-        let bytes = |(_, copy): &(_, AnalysedCib)| copy.cluster().parsed().source.text().len();
+        let bytes = |(_, copy): &(_, OwnedCluster)| copy.cluster().parsed().source.text().len();
         if copies.iter().map(bytes).sum::<usize>() > MAX_BYTES_OF_COPIES {
             copies.pop();
         }

@@ -138,9 +138,7 @@ pub(super) fn connections(cluster: &Cluster<'_>, devices: &[&FenceDevice<'_>]) -
     });
 
     // crmsh and the support tools always mask passwords, and no file shows whether one is right.
-    let mut settings = devices
-        .iter()
-        .flat_map(|device| cluster.parameters_of(device));
+    let mut settings = devices.iter().flat_map(|device| device.parameters());
     if let Some(repair) = repair_of_failed_starts(cluster) {
         outcome.set_condition(format!("assumes {repair}"));
     } else if settings.any(|setting| setting.is_hidden() && !setting.name.starts_with("pcmk_")) {

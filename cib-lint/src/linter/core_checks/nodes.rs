@@ -10,9 +10,9 @@ use cib_rules::finding::Finding;
 use cib_rules::internal::Classification;
 
 use crate::linter::Config;
+use crate::linter::cluster_findings::ClusterFindings;
 use crate::linter::core_checks::verdict::{Fenceability, Judge, NodeVerdict};
 use crate::linter::diagnostic::Diagnostic;
-use crate::linter::found::Found;
 use crate::report::core_outcome::CoreOutcome;
 use crate::report::core_reason::Concerned;
 
@@ -54,7 +54,7 @@ impl NodeSummary {
         cluster: &Cluster<'_>,
         companions: &Companions<'_>,
         config: &Config,
-        found: &mut Found,
+        found: &mut ClusterFindings,
     ) -> Self {
         for Diagnostic { finding, core, .. } in found.iter_mut() {
             if core.classification != Classification::NOT_CORE {

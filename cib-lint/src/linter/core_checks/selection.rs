@@ -5,8 +5,8 @@ use cib_rules::internal::{CoreCheck, traits};
 use foldhash::HashSet;
 
 use crate::linter::Linter;
+use crate::linter::cluster_findings::ClusterFindings;
 use crate::linter::diagnostic::Diagnostic;
-use crate::linter::found::Found;
 use crate::report::state::State;
 
 impl Linter {
@@ -19,7 +19,7 @@ impl Linter {
     }
 
     /// Hides the findings of the rules that ran for a core check, unless they concern it, or cause a finding that does.
-    pub(in crate::linter) fn hide_unselected(&self, found: &mut Found) {
+    pub(in crate::linter) fn hide_unselected(&self, found: &mut ClusterFindings) {
         if self.named_checks().next().is_none() {
             return;
         }

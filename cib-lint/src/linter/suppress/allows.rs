@@ -44,10 +44,10 @@ impl Review {
                 .extend(objects.map(|object| &*object.id));
         }
 
-        let allows: Vec<_> = linter.config().all_allows().collect();
+        let allows = &linter.config().allows;
         let unused = self.unused_allows.iter().filter_map(|at| allows.get(*at));
         let findings: Vec<_> = unused
-            .filter_map(|(allow, _)| {
+            .filter_map(|allow| {
                 let finding = allow.unused_finding(subjects.get(allow.rule.id))?;
                 Some(linter.report_ineffective_allow(finding, settings, &secrets))
             })
@@ -63,19 +63,12 @@ impl Review {
 }
 
 impl Linter {
-    /// Gives the findings in these sources their severities and fingerprints, and marks those that an allow accepts.
-    pub(in crate::linter) fn apply_settings(
-        &self,
-        mut review: Review,
-        sources: &[SourceFile],
-    ) -> Review {
+    /// Gives the findings in these sources their severities, and marks those that an allow accepts.
+    pub(in crate::linter) fn apply_settings(&self, review: &mut Review, sources: &[SourceFile]) {
         let mut matcher = AllowMatcher::new(self.config(), Secrets::of(sources));
         for (source, file) in sources.iter().zip(&mut review.report.files) {
             for finding in &mut file.all_findings {
                 self.override_severity(finding);
-            }
-            if !self.is_brief() {
-                file.compute_fingerprints(source, &matcher.secrets);
             }
             matcher.mark_accepted(file, source, self);
         }
@@ -84,17 +77,12 @@ impl Linter {
         }
         review.not_checked.append(&mut matcher.notes);
 
-        let runs = |allow: &Allow| self.can_tell_unused(allow.rule);
-        let unused = self
-            .config()
-            .all_allows()
-            .zip(&matcher.used)
-            .enumerate()
-            .filter(|(_, ((allow, _), used))| !**used && runs(allow));
+        let allows = self.config().allows.iter().enumerate();
+        let unused =
+            allows.filter(|(at, allow)| !matcher.used[*at] && self.can_tell_unused(allow.rule));
         review.unused_allows = unused.map(|(at, _)| at).collect();
         review.report.update_effective_severities();
         review.accept_unread_commands();
-        review
     }
 
     /// Returns whether an allow of a rule is unused if it matches nothing.
@@ -129,14 +117,11 @@ impl Linter {
 
 /// Matches the findings of one cluster with the allows.
 struct AllowMatcher<'c> {
-    /// The result of [`Config::all_allows`].
-    allows: Vec<(&'c Allow, Option<Expiry>)>,
+    allows: &'c [Allow],
     /// The allows that are valid now.
     index: SettingsIndex<'c>,
     /// The other allows.
     expired: SettingsIndex<'c>,
-    /// The expiry of each of `allows`, also if it has not passed.
-    last_days: Vec<Option<Expiry>>,
     now: Option<DateTime>,
     /// Whether each of `allows` has matched a finding.
     used: Vec<bool>,
@@ -150,21 +135,18 @@ struct AllowMatcher<'c> {
 
 impl<'c> AllowMatcher<'c> {
     fn new(config: &'c Config, secrets: Secrets<'c>) -> Self {
-        let allows: Vec<_> = config.all_allows().collect();
+        let allows = &config.allows;
         let [index, expired] = [false, true].map(|is_expired| {
             let all = allows.iter().enumerate();
-            let wanted = all.filter(|(_, (_, expiry))| expiry.is_some() == is_expired);
-            SettingsIndex::new(wanted.map(|(at, (allow, _))| (at, *allow)))
+            SettingsIndex::new(
+                all.filter(|(_, allow)| allow.passed_expiry(config.now).is_some() == is_expired),
+            )
         });
         Self {
             used: vec![false; allows.len()],
             allows,
             index,
             expired,
-            last_days: config
-                .allows_with_last_days()
-                .map(|(_, expiry)| expiry)
-                .collect(),
             now: config.now,
             accepted: 0,
             notes: Vec::new(),
@@ -248,13 +230,15 @@ impl<'c> AllowMatcher<'c> {
         }
         // Of the allows for one object, the one that lasts longest counts. Of the objects, the first that is open again.
         let last_of = |allows: Vec<usize>| {
-            let days = allows.into_iter().map(|at| Some((self.last_days[at]?, at)));
+            let days = allows
+                .into_iter()
+                .map(|at| Some((self.allows[at].expires?, at)));
             days.collect::<Option<Vec<_>>>()?.into_iter().max()
         };
         let (expiry, at) = groups.into_iter().filter_map(last_of).min()?;
 
         if self.now.is_some_and(|now| expiry.is_near(now)) {
-            let (allow, _) = self.allows[at];
+            let allow = &self.allows[at];
             let subject = quote_value(allow.subject.as_str());
             let message = format!(
                 "the `[[allow]]` of `{}` for {subject} expires on {expiry}",
@@ -297,7 +281,7 @@ impl<'c> AllowMatcher<'c> {
             let covering = self.index.covering(rule, &Subject::new("node", &node.node));
             let excuse = match mark_used(covering, &mut self.used) {
                 _ if !linter.is_enabled(rule.id) => Excuse::Ignore,
-                Some(allow) => Excuse::Allow(self.redact(&self.allows[allow].0.reason)),
+                Some(allow) => Excuse::Allow(self.redact(&self.allows[allow].reason)),
                 None if linter.config().configured_severity(rule) == Some(Severity::Info) => {
                     Excuse::Severity
                 }
@@ -351,7 +335,7 @@ impl<'c> AllowMatcher<'c> {
 
         let first = mark_used(covering, &mut self.used)?;
         if open.is_empty() {
-            return Some(&self.allows[first].0.reason);
+            return Some(&self.allows[first].reason);
         }
         let ids: Vec<_> = open
             .iter()
@@ -365,7 +349,7 @@ impl<'c> AllowMatcher<'c> {
     /// Returns the reason for which the settings accept a finding.
     fn reason(&mut self, finding: &ReportedFinding) -> Option<&'c str> {
         let first = mark_used(self.index.covering_subject(finding), &mut self.used)?;
-        Some(&self.allows[first].0.reason)
+        Some(&self.allows[first].reason)
     }
 
     /// Says in an open finding that its allow has expired.
@@ -374,7 +358,10 @@ impl<'c> AllowMatcher<'c> {
         for affected in &finding.objects.affected {
             covering.extend(self.expired.covering_object(finding.rule, affected));
         }
-        let latest = covering.iter().filter_map(|at| self.allows[*at].1).max();
+        let latest = covering
+            .iter()
+            .filter_map(|at| self.allows[*at].expires)
+            .max();
         mark_used(covering, &mut self.used);
 
         if let Some(expiry) = latest

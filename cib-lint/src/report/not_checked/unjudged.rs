@@ -281,8 +281,8 @@ pub(crate) fn variables(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked>
 
     for device in cluster.fence_devices() {
         settings.extend(
-            cluster
-                .parameters_given_to(&device.resource)
+            device
+                .parameters()
                 .iter()
                 .filter(|setting| !facts::is_secret(setting.name)),
         );

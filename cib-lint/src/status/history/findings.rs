@@ -6,8 +6,7 @@ use cib_rules::{Category, Severity};
 use super::event::{Certainty, EventKind};
 use super::grouping::Group;
 use super::series::Series;
-use crate::linter::Linter;
-use crate::linter::preview::Previews;
+use crate::linter::{LintOptions, Linter};
 use crate::report::ReportedFinding;
 
 pub(super) fn of(group: &Group, series: &Series<'_>) -> Vec<String> {
@@ -42,9 +41,15 @@ pub(super) fn of(group: &Group, series: &Series<'_>) -> Vec<String> {
         finding.rule.category != Category::State
             && (is_at_setting || is_about_timeout || breaks_fencing)
     };
-    let linter = Linter::new(series.config.clone()).with_previews(Previews::None);
+    let linter = Linter::new(series.config.clone());
     let report = series.with_cluster(setting.map_or(group.file, |(_, file)| file), |cluster| {
-        linter.report_only(std::slice::from_ref(cluster.parsed().source))
+        linter
+            .lint(
+                std::slice::from_ref(cluster.parsed().source),
+                None,
+                LintOptions::FINDINGS,
+            )
+            .report
     });
     let findings = report
         .iter()

@@ -59,11 +59,7 @@ impl LogScanner {
             .iter()
             .filter_map(|it| cluster.resolved(it))
         {
-            if cluster
-                .parameters_given_to(primitive)
-                .iter()
-                .any(Setting::is_hidden)
-            {
+            if primitive.parameters().iter().any(Setting::is_hidden) {
                 scanner.withheld.insert(primitive.id().to_owned());
                 scanner.withholds_fence_agents |= primitive.class() == "stonith";
             } else if let ("systemd" | "service", Some(unit)) =

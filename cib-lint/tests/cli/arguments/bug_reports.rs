@@ -6,10 +6,11 @@ use std::path::Path;
 use std::process::Command;
 
 use cib_tests::large_cib;
+use cib_tests::text::Assertions as _;
 use serde_json::Value;
 
 use crate::support::sample::healthy;
-use crate::support::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 const CRM: &str = "node 1: a\nnode 2: b\nprimitive f stonith:fence_xvm\nproperty cib-bootstrap-options: dc-version=2.1.2-abc\n";
 
@@ -33,7 +34,7 @@ fn version_has_commit_of_checkout() {
         None if Path::new("../.git").exists() => Command::new("git")
             .args(["rev-parse", "HEAD"])
             .output()
-            .map_or_default(|output| RunResult::from(output).stdout),
+            .map_or_default(|output| RunOutput::from(output).stdout),
         None => String::new(),
     };
 
@@ -88,10 +89,10 @@ fn debug_only_adds_log_to_every_command() {
 fn debug_names_programs_without_arguments() {
     let sandbox = Sandbox::new(&[]);
     let output = live_command(&sandbox, &["show", "--live", "--debug"]).output();
-    let log = RunResult::from(output.unwrap()).stderr;
-    assert!(log.contains("debug: running cibadmin as process "), "{log}");
-    assert!(log.contains(" ended with exit status: 0"), "{log}");
-    assert!(!log.contains("--query"), "{log}");
+    let log = RunOutput::from(output.unwrap()).stderr;
+    log.assert_has("debug: running cibadmin as process ");
+    log.assert_has(" ended with exit status: 0");
+    log.assert_lacks("--query");
 }
 
 #[test]
@@ -99,7 +100,7 @@ fn debug_names_reached_limit() {
     let log = Sandbox::new(&[])
         .feed(&["--debug", "-"], large_cib::cib(200).as_bytes())
         .stderr;
-    assert!(log.contains("debug: limit: in a large file"), "{log}");
+    log.assert_has("debug: limit: in a large file");
 }
 
 #[test]
@@ -155,13 +156,13 @@ fn panic_names_version_and_input() {
         // The standard library panics, because no thread with such a stack can be started to read from `cibadmin`.
         let mut command = live_command(&sandbox, args);
         command.env("RUST_MIN_STACK", (1_u64 << 60).to_string());
-        let result = RunResult::from(command.output().unwrap());
+        let result = RunOutput::from(command.output().unwrap());
 
         assert_eq!((result.code, &*result.stdout), (status, stdout));
         assert!(result.stderr.starts_with(&error), "{result:?}");
-        assert!(result.stderr.contains("  input: <live>\n"), "{result:?}");
+        result.assert_stderr_has("  input: <live>\n");
         // A formatted message could quote a secret.
-        assert!(!result.stderr.contains("failed to spawn"), "{result:?}");
+        result.assert_stderr_lacks("failed to spawn");
     }
 }
 

@@ -2,7 +2,9 @@
 
 use std::process::Command;
 
-use crate::support::sandbox::{RunResult, Sandbox};
+use cib_tests::text::Assertions as _;
+
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 /// Makes bash complete a command line, as if the user pressed Tab after the last word.
 const COMPLETE: &str = r#"
@@ -19,7 +21,7 @@ fn bash_completions(words: &[&str]) -> String {
         .args(["-c", COMPLETE, "bash", "cib-lint"])
         .args(words);
     command.env("PROGRAM", env!("CARGO_BIN_EXE_cib-lint"));
-    let result: RunResult = command.output().unwrap().into();
+    let result: RunOutput = command.output().unwrap().into();
     assert_eq!((result.code, &*result.stderr), (0, ""));
     result.stdout
 }
@@ -29,7 +31,7 @@ fn bash_completes_options_values_and_rules() {
     assert_eq!(bash_completions(&["--basel"]), "--baseline\n");
     assert_eq!(bash_completions(&["--format", "sar"]), "sarif\n");
     let ids = bash_completions(&["explain", "fence-target-"]);
-    assert!(ids.contains("fence-target-unknown"), "{ids}");
+    ids.assert_has("fence-target-unknown");
 }
 
 #[test]
@@ -48,15 +50,15 @@ fn man_page_lists_every_option_and_command() {
     for section in ["NAME", "SYNOPSIS", "OPTIONS", "EXAMPLES"] {
         assert!(page.contains(&format!("\n.SH {section}\n")), "{section}");
     }
-    assert!(page.contains("\n.SH \"EXIT STATUS\"\n"));
+    page.assert_has("\n.SH \"EXIT STATUS\"\n");
     for help in [&["--help"][..], &["fencing", "--help"]] {
         let help = sandbox.run(help).stdout;
         let options = help.split_whitespace().filter(|it| it.starts_with("--"));
         for option in options.map(|it| it.trim_end_matches([',', ':'])) {
-            assert!(page.contains(option), "{option}");
+            page.assert_has(option);
         }
     }
     for command in ["FENCING", "EXPLAIN", "INIT", "RULES", "COMPLETIONS"] {
-        assert!(page.contains(&format!("\n.SH \"CIB-LINT {command}\"\n")));
+        page.assert_has(&format!("\n.SH \"CIB-LINT {command}\"\n"));
     }
 }

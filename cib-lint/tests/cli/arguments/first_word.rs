@@ -33,6 +33,6 @@ fn unknown_word_gets_a_suggestion() {
     ] {
         let result = sandbox.run(&[word, "a.xml"]);
         assert_eq!(result.code, 2);
-        assert!(result.stderr.contains(advice), "{}", result.stderr);
+        result.assert_stderr_has(advice);
     }
 }

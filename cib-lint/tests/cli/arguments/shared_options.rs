@@ -1,5 +1,7 @@
 //! The options that mean the same in every command.
 
+use cib_tests::text::Assertions as _;
+
 use crate::support::sandbox::Sandbox;
 
 const CIB: &[u8] = include_bytes!("../../../../docs/examples/status.xml");
@@ -68,17 +70,15 @@ fn short_help_fits_a_screen_and_starts_with_examples() {
 #[test]
 fn explains_a_misplaced_command() {
     let ran = Sandbox::new(&[("cib.xml", CIB)]).run(&["--format", "json", "drill", "cib.xml"]);
-    assert!(
-        ran.code == 2 && ran.stderr.contains("must come first"),
-        "{ran:?}"
-    );
+    assert_eq!(ran.code, 2, "{ran:?}");
+    ran.assert_stderr_has("must come first");
 }
 
 #[test]
 fn output_knows_html_and_spares_logs() {
     let sandbox = Sandbox::new(&[("a/cib.xml", CIB), ("a/pacemaker.log", b"kept")]);
     sandbox.run(&["a", "-o", "report.html"]);
-    assert!(sandbox.read("report.html").contains("<html"));
+    sandbox.read("report.html").assert_has("<html");
     assert_eq!(
         sandbox.run(&["status", "a", "-o", "a/pacemaker.log"]).code,
         2
@@ -89,5 +89,5 @@ fn output_knows_html_and_spares_logs() {
 #[test]
 fn option_of_a_misplaced_command_is_not_blamed() {
     let ran = Sandbox::new(&[("cib.xml", CIB)]).run(&["cib.xml", "drill", "--event", "a fails"]);
-    assert!(ran.stderr.contains("must come first"), "{ran:?}");
+    ran.assert_stderr_has("must come first");
 }

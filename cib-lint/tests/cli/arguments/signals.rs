@@ -11,7 +11,7 @@ use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
 
 use crate::fix::device;
-use crate::support::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 const TERMINATION_SIGNALS: [Signal; 3] = [Signal::SIGHUP, Signal::SIGINT, Signal::SIGTERM];
 
@@ -89,7 +89,7 @@ fn file_size_limit_fails_without_leftovers() {
         env!("CARGO_BIN_EXE_cib-lint")
     );
     shell.args(["-c", &line]).current_dir(sandbox.0.path());
-    let result: RunResult = shell.output().unwrap().into();
+    let result: RunOutput = shell.output().unwrap().into();
     assert_eq!(result.code, 2, "{}", result.stderr);
     assert_eq!(sandbox.names(), ["cib.xml"]);
     assert_eq!(sandbox.read("cib.xml"), text);
@@ -143,6 +143,6 @@ fn ignored_signal_stays_ignored() {
     let (sandbox, child) = spawn_live_query("trap '' HUP; exec", script);
     send_signal(&child, Signal::SIGHUP);
     fs::write(sandbox.path("go"), "").unwrap();
-    let result: RunResult = child.wait_with_output().unwrap().into();
+    let result: RunOutput = child.wait_with_output().unwrap().into();
     assert_eq!((result.code, &*result.other_messages()), (0, ""));
 }

@@ -4,6 +4,8 @@ use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 use std::process::Command;
 
+use cib_tests::text::Assertions as _;
+
 use crate::support::sample::unfenced;
 use crate::support::sandbox::Sandbox;
 
@@ -23,10 +25,10 @@ fn allow_accepts_the_resource_of_an_operation() {
     };
 
     for subject in ["subject = 'db'", "subject = 'db-stop-*'"] {
-        assert!(!run(subject).contains(RULE), "{}", run(subject));
+        run(subject).assert_lacks(RULE);
     }
-    assert!(run("subject = 'pgsql'").contains("the rule reports only `db-stop-"));
-    assert!(run("").contains("has no `subject`: add the id of the resource"));
+    run("subject = 'pgsql'").assert_has("the rule reports only `db-stop-");
+    run("").assert_has("has no `subject`: add the id of the resource");
 }
 
 #[test]
@@ -39,7 +41,7 @@ fn extension_selects_the_format() {
         ("a.txt", "concise"),
     ] {
         let ran = sandbox.run(&["-o", file, "cib.xml"]);
-        assert!(ran.stderr.contains("Failed: 1 error in cib.xml"), "{ran:?}");
+        ran.assert_stderr_has("Failed: 1 error in cib.xml");
         assert_eq!(
             sandbox.read(file),
             sandbox.run(&["--format", format, "cib.xml"]).stdout
@@ -50,7 +52,7 @@ fn extension_selects_the_format() {
     assert!(ran.stderr.is_empty() && sandbox.read("b.json").contains("check_name"));
 
     let ran = sandbox.run(&["drill", "-o", "b.md", "cib.xml"]);
-    assert!(ran.stderr.contains("has only `text`, `json`"), "{ran:?}");
+    ran.assert_stderr_has("has only `text`, `json`");
 }
 
 #[test]
@@ -78,7 +80,7 @@ fn usage_error_names_the_right_form() {
     ] {
         let ran = sandbox.run(&[arguments, &["cib.xml"]].concat());
         assert!(ran.code == 2 && ran.stderr.contains(expected), "{ran:?}");
-        assert!(!ran.stderr.contains("as a value"), "{ran:?}");
+        ran.assert_stderr_lacks("as a value");
     }
     assert_eq!(sandbox.names(), ["cib.xml"]);
 }
@@ -95,7 +97,7 @@ fn init_reads_the_running_cluster() {
         .output()
         .unwrap();
     assert!(ran.status.success(), "{ran:?}");
-    assert!(sandbox.read("cib-lint.toml").contains("[[allow]]"));
+    sandbox.read("cib-lint.toml").assert_has("[[allow]]");
 }
 
 #[test]
@@ -122,19 +124,15 @@ fn baseline_can_be_in_git() {
 #[test]
 fn output_format_points_to_format() {
     let ran = cluster().run(&["--output-format", "json", "cib.xml"]);
-    assert!(
-        ran.code == 2 && ran.stderr.contains("tip: use `--format`"),
-        "{ran:?}"
-    );
+    assert_eq!(ran.code, 2, "{ran:?}");
+    ran.assert_stderr_has("tip: use `--format`");
 }
 
 #[test]
 fn ignore_info_points_to_hide_infos() {
     let ran = cluster().run(&["--ignore", "info", "cib.xml"]);
-    assert!(
-        ran.code == 2 && ran.stderr.contains("`--hide-infos`"),
-        "{ran:?}"
-    );
+    assert_eq!(ran.code, 2, "{ran:?}");
+    ran.assert_stderr_has("`--hide-infos`");
 }
 
 #[test]
@@ -164,6 +162,6 @@ fn standard_input_is_read_only_with_a_hyphen() {
     let cib = unfenced();
     let ran = sandbox.feed(&[], cib.as_bytes());
     assert_eq!((ran.code, &*ran.stdout), (2, ""));
-    assert!(ran.stderr.contains("`-` for standard input"), "{ran:?}");
+    ran.assert_stderr_has("`-` for standard input");
     assert_eq!(sandbox.feed(&["-"], cib.as_bytes()).code, 1);
 }

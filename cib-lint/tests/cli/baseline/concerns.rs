@@ -1,11 +1,12 @@
 //! What the body of a review warns about, or leaves unchecked, also reaches its headline and its JSON.
 
+use cib_tests::text::Assertions as _;
 use serde_json::Value;
 
 use super::outages::{shop, stop};
 use super::summary::headline;
 use super::verdicts::{CLUSTER, COROSYNC, change, diff, review};
-use crate::support::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 const MONITOR: &str = "systemd:app op monitor interval=60s";
 
@@ -15,7 +16,7 @@ fn app(words: &str) -> String {
 }
 
 /// Returns the outcome of a JSON report, and its messages about the change.
-fn outcome_and_gaps(ran: &RunResult) -> (String, Vec<String>) {
+fn outcome_and_gaps(ran: &RunOutput) -> (String, Vec<String>) {
     let report: Value = serde_json::from_str(&ran.stdout).unwrap();
     let text = |value: &Value| value.as_str().unwrap().to_owned();
     let entries = report["not_checked"].as_array().unwrap().iter();
@@ -26,7 +27,7 @@ fn outcome_and_gaps(ran: &RunResult) -> (String, Vec<String>) {
     )
 }
 
-fn diff_as_json(sandbox: &Sandbox) -> RunResult {
+fn diff_as_json(sandbox: &Sandbox) -> RunOutput {
     sandbox.run(&[
         "diff",
         "--now=2027-01-05T12:00:00Z",
@@ -84,11 +85,7 @@ fn unchanged_or_restored_recovery_is_no_warning() {
         ),
     ] {
         let sandbox = change(&mixed, &new);
-        assert!(
-            headline(&sandbox).starts_with(expected),
-            "{}",
-            headline(&sandbox)
-        );
+        headline(&sandbox).assert_starts(expected);
         assert_eq!(
             outcome_and_gaps(&review(&sandbox, "json")),
             ("passed".to_owned(), Vec::new())
@@ -110,10 +107,8 @@ fn hidden_side_effect_is_a_warning() {
         "passed with a caution: `demo`: the address can stay down until the next monitor; renames `vip`"
     );
     let report = review(&sandbox, "json").stdout;
-    assert!(
-        report.contains("hidden side effect") && report.contains("safe way"),
-        "{report}"
-    );
+    report.assert_has("hidden side effect");
+    report.assert_has("safe way");
 
     let stopped = CLUSTER.replace("2.10", "2.10 meta target-role=Stopped");
     assert_eq!(
@@ -125,17 +120,14 @@ fn hidden_side_effect_is_a_warning() {
 #[test]
 fn worse_failure_is_never_an_all_clear() {
     let text = headline(&change(&shop(), &app("on-fail=fence")));
-    assert!(
-        text.starts_with("passed with a caution: `demo`: if app fails, ")
-            && text.contains(" is fenced"),
-        "{text}"
-    );
+    text.assert_starts("passed with a caution: `demo`: if app fails, ");
+    text.assert_has(" is fenced");
 
     // Moving such a service makes no failure worse.
     let sticky =
         app("on-fail=fence") + "rsc_defaults resource-stickiness=100\nlocation home shop 500: a\n";
     let text = headline(&change(&sticky, &sticky.replace("500: a", "500: b")));
-    assert!(text.starts_with("passed: `demo`: may move"), "{text}");
+    text.assert_starts("passed: `demo`: may move");
 }
 
 #[test]
@@ -200,17 +192,14 @@ fn reason_names_the_owner_only_if_the_line_does_not() {
         "markdown",
     )
     .stdout;
-    assert!(
-        summary.contains("restart `vip`: `ip` changed (line 7)"),
-        "{summary}"
-    );
+    summary.assert_has("restart `vip`: `ip` changed (line 7)");
 
     let summary = review(
         &change(&shop(), &shop().replace("systemd:db", "systemd:db2")),
         "markdown",
     )
     .stdout;
-    assert!(summary.contains("` of db changed (line "), "{summary}");
+    summary.assert_has("` of db changed (line ");
 }
 
 #[test]
@@ -220,10 +209,8 @@ fn accepted_outage_stays_in_a_failed_headline() {
     let entry = "[[allow]]\nrule = 'change-causes-outage'\nsubject = 'cache'\nreason = 'planned'\n";
     sandbox.write("cib-lint.toml", entry);
     let text = headline(&sandbox);
-    assert!(
-        text.starts_with("failed: `demo`: `web` ") && text.ends_with("takes down `cache`"),
-        "{text}"
-    );
+    text.assert_starts("failed: `demo`: `web` ");
+    text.assert_ends("takes down `cache`");
 }
 
 #[test]
@@ -233,6 +220,6 @@ fn new_risk_to_a_service_is_no_all_clear() {
     );
     let ordered = format!("{unordered}order vip-first Mandatory: vip mail\n");
     let text = headline(&change(&ordered, &unordered));
-    assert!(text.starts_with("passed: `demo`: `mail` "), "{text}");
-    assert!(!headline(&change(&unordered, &ordered)).contains("`mail`"));
+    text.assert_starts("passed: `demo`: `mail` ");
+    headline(&change(&unordered, &ordered)).assert_lacks("`mail`");
 }

@@ -1,5 +1,7 @@
 //! A change of `corosync.conf` that a reload cannot apply reaches the headline, and is a disruption.
 
+use cib_tests::text::Assertions as _;
+
 use super::machines::gates;
 use super::summary::headline;
 use super::verdicts::{CLUSTER, COROSYNC, change, review};
@@ -80,10 +82,8 @@ fn setting_that_needs_a_stop_or_restart_is_a_warning_and_a_disruption() {
         let report = sandbox
             .run(&["diff", "--format=markdown", "old", "new"])
             .stdout;
-        assert!(
-            report.contains(steps) && !report.contains("no resource starts"),
-            "{report}"
-        );
+        report.assert_has(steps);
+        report.assert_lacks("no resource starts");
     }
 }
 

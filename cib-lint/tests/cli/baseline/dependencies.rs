@@ -1,5 +1,7 @@
 //! A dependency that disappears while both resources remain reaches the headline.
 
+use cib_tests::text::Assertions as _;
+
 use super::summary::headline;
 use super::verdicts::{CLUSTER, change, diff, review};
 
@@ -15,7 +17,7 @@ fn typo_in_a_mount_point_is_a_warning() {
     let sandbox = change(&old, &old.replace("/srv/share ", "/srv/shared "));
     let text = headline(&sandbox);
     let expected = "passed with a caution: `demo`: `home` no longer gets the file system mounted on /srv/share from `fs`";
-    assert!(text.starts_with(expected), "{text}");
+    text.assert_starts(expected);
     assert_eq!((review(&sandbox, "text").code, diff(&sandbox).code), (0, 1));
 }
 
@@ -36,10 +38,8 @@ fn dependency_may_move_or_go_with_its_resource() {
             .replace("data fs", "data"),
     ] {
         let ran = diff(&change(&old, &new));
-        assert!(
-            ran.stdout.contains("restart") && !ran.stdout.contains("no longer gets"),
-            "{ran:?}"
-        );
+        ran.assert_stdout_has("restart");
+        ran.assert_stdout_lacks("no longer gets");
     }
 }
 

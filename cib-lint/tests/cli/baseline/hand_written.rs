@@ -30,18 +30,11 @@ pub(super) fn write_split(sandbox: &Sandbox, folder: &str, text: &str) {
 fn last_device_of_a_fragment_is_a_regression() {
     let sandbox = change(&typed(), &without(&typed(), "fence-b"));
     let ran = review(&sandbox, "concise");
-    assert!(
-        ran.code == 1
-            && ran
-                .stdout
-                .contains("`b` will have no fence device: it loses `fence-b`"),
-        "{ran:?}"
-    );
+    assert_eq!(ran.code, 1, "{ran:?}");
+    ran.assert_stdout_has("`b` will have no fence device: it loses `fence-b`");
     let ran = sandbox.run(&["diff", "old", "new"]);
-    assert!(
-        ran.stdout.contains("b will have no fence device") && !ran.stdout.contains("fallback"),
-        "{ran:?}"
-    );
+    ran.assert_stdout_has("b will have no fence device");
+    ran.assert_stdout_lacks("fallback");
 
     for settings in [
         "ignore = ['node-without-fencing']",
@@ -49,10 +42,8 @@ fn last_device_of_a_fragment_is_a_regression() {
     ] {
         sandbox.write("cib-lint.toml", settings);
         let ran = review(&sandbox, "concise");
-        assert!(
-            ran.code == 0 && ran.stdout.contains("warning[regression]"),
-            "{ran:?}"
-        );
+        assert_eq!(ran.code, 0, "{ran:?}");
+        ran.assert_stdout_has("warning[regression]");
     }
 }
 
@@ -60,17 +51,15 @@ fn last_device_of_a_fragment_is_a_regression() {
 fn node_that_disappears_with_its_device_gets_a_warning() {
     let sandbox = change(&typed(), &without(&typed(), "fence-b"));
     let ran = sandbox.run(&["--baseline", "old/cib.crm", "new/cib.crm"]);
-    assert!(
-        ran.code == 0 && ran.stdout.contains("do not show the fencing of `b`"),
-        "{ran:?}"
-    );
+    assert_eq!(ran.code, 0, "{ran:?}");
+    ran.assert_stdout_has("do not show the fencing of `b`");
 }
 
 #[test]
 fn advice_names_the_setting_that_ends_it() {
     let sandbox = change("", &typed());
     let ran = sandbox.run(&["--format=text", "new"]);
-    assert!(ran.stdout.contains(WHOLE), "{ran:?}");
+    ran.assert_stdout_has(WHOLE);
     sandbox.write("cib-lint.toml", WHOLE);
     let ran = sandbox.run(&["--format=text", "new"]);
     assert_eq!(ran.stdout.matches("  passed  ").count(), 4, "{ran:?}");
@@ -90,11 +79,7 @@ fn node_of_corosync_needs_a_device() {
     let sandbox = change("", &without(&typed(), "fence-b"));
     sandbox.write("cib-lint.toml", WHOLE);
     let ran = sandbox.run(&["new"]);
-    assert!(
-        ran.stdout
-            .contains("new/corosync.conf:14:8: error[node-without-fencing]"),
-        "{ran:?}"
-    );
+    ran.assert_stdout_has("new/corosync.conf:14:8: error[node-without-fencing]");
     assert_eq!(sandbox.run(&["fencing", "new"]).code, 1);
 }
 
@@ -127,7 +112,7 @@ fn files_of_a_folder_are_one_cluster() {
         );
     }
     let ran = sandbox.run(&["fencing", "site/db"]);
-    assert!(ran.stdout.contains("2 of 3 nodes can be fenced"), "{ran:?}");
+    ran.assert_stdout_has("2 of 3 nodes can be fenced");
 }
 
 #[test]
@@ -164,10 +149,8 @@ fn two_parts_of_a_cluster_are_not_two_sides() {
     write_split(&sandbox, "db", &typed());
     for command in ["diff", "--baseline"] {
         let ran = sandbox.run(&[command, "db/1-services.crm", "db/2-fencing.crm"]);
-        assert!(
-            ran.code == 2 && ran.stderr.contains("another folder"),
-            "{ran:?}"
-        );
+        assert_eq!(ran.code, 2, "{ran:?}");
+        ran.assert_stderr_has("another folder");
     }
 }
 
@@ -182,11 +165,9 @@ fn fragment_shows_no_outcome_of_a_split() {
     let sandbox = change("", &without(&typed(), "fence-"));
     sandbox.write("new/corosync.conf", pair);
     let ran = sandbox.run(&["fencing", "new"]);
-    assert!(
-        ran.stdout.contains("2 nodes is unknown") && ran.stdout.contains("unknown  fence the node"),
-        "{ran:?}"
-    );
-    assert!(!ran.stdout.contains("neither"), "{ran:?}");
+    ran.assert_stdout_has("2 nodes is unknown");
+    ran.assert_stdout_has("unknown  fence the node");
+    ran.assert_stdout_lacks("neither");
 }
 
 #[test]
@@ -216,5 +197,5 @@ fn finds_part_with_only_an_option() {
     write_split(&sandbox, "web", &typed());
     sandbox.write("web/3-options.crm", "property maintenance-mode=true\n");
     let ran = sandbox.run(&["web"]);
-    assert!(ran.stdout.contains("maintenance-mode-left-on"), "{ran:?}");
+    ran.assert_stdout_has("maintenance-mode-left-on");
 }

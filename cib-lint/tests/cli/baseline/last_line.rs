@@ -1,5 +1,7 @@
 //! With a baseline, the text and concise reports end with the headline, and leave out the clusters that are as before.
 
+use cib_tests::text::Assertions as _;
+
 use super::verdicts::{CLUSTER, COROSYNC, disabled, review};
 use crate::support::sandbox::Sandbox;
 
@@ -28,10 +30,8 @@ fn text_and_concise_end_with_the_headline() {
     let headline = Some("Passed: `web`: restarts `vip`");
     let text = review(&sandbox, "text").stdout;
     assert_eq!(text.lines().last(), headline, "{text}");
-    assert!(
-        text.starts_with("1 of 3 clusters") && !text.contains("mail"),
-        "{text}"
-    );
+    text.assert_starts("1 of 3 clusters");
+    text.assert_lacks("mail");
 
     for ran in [
         review(&sandbox, "concise"),
@@ -46,20 +46,17 @@ fn text_and_concise_end_with_the_headline() {
 
     // Without a baseline, every cluster is listed.
     let text = sandbox.run(&["--format", "text", "new"]).stdout;
-    assert!(
-        text.starts_with("3 clusters") && text.contains("mail"),
-        "{text}"
-    );
+    text.assert_starts("3 clusters");
+    text.assert_has("mail");
 }
 
 #[test]
 fn caution_is_still_a_warning_for_programs() {
     let sandbox = fleet(&CLUSTER.replace("ip=192.0.2.1 ", "ip=192.0.2.9 "));
     let text = review(&sandbox, "text");
-    assert!(
-        text.code == 0 && text.stdout.contains("caution: ") && !text.stdout.contains("warning: "),
-        "{text:?}"
-    );
+    assert_eq!(text.code, 0, "{text:?}");
+    text.assert_stdout_has("caution: ");
+    text.assert_stdout_lacks("warning: ");
     let concise = review(&sandbox, "concise");
     assert!(
         concise
@@ -76,7 +73,7 @@ fn caution_is_still_a_warning_for_programs() {
             .starts_with("Passed with a caution: `web`: "),
         "{concise:?}"
     );
-    assert!(!review(&sandbox, "json").stdout.contains("caution"));
+    review(&sandbox, "json").assert_stdout_lacks("caution");
 }
 
 #[test]
@@ -142,10 +139,8 @@ fn restarts_hide_no_stop_and_no_weaker_settings() {
     clusters.push((CLUSTER, &stopped));
     let line = last_line(&clusters, ["strict = true", ""]);
     let start = "Passed with a caution: `new/cib-lint.toml`: drops `strict`; `c16`: stops `job`; ";
-    assert!(
-        line.starts_with(start) && line.ends_with("restarts `vip`; and 3 more"),
-        "{line}"
-    );
+    line.assert_starts(start);
+    line.assert_ends("restarts `vip`; and 3 more");
 }
 
 #[test]
@@ -153,7 +148,7 @@ fn outage_hides_no_lost_fencing() {
     let down = format!("{CLUSTER}location nowhere vip rule -inf: defined #uname\n");
     for (new, loses_fencing) in [(disabled(&down), true), (down, false)] {
         let line = last_line(&[(CLUSTER, &new)], [""; 2]);
-        assert!(line.contains("takes down `vip`"), "{line}");
+        line.assert_has("takes down `vip`");
         assert_eq!(line.contains("disables fencing"), loses_fencing, "{line}");
     }
 }
@@ -165,10 +160,8 @@ fn outage_hides_no_demotion() {
          location first copies role=Promoted 500: a\ncolocation with-data inf: vip copies:Promoted\n"
     );
     let line = last_line(&[(&old, &old.replace("max=1", "max=0"))], [""; 2]);
-    assert!(
-        line.contains("takes down `vip`") && line.contains("`data`"),
-        "{line}"
-    );
+    line.assert_has("takes down `vip`");
+    line.assert_has("`data`");
 }
 
 #[test]

@@ -1,5 +1,7 @@
 //! Fencing that switches another machine reaches the headline, and the machine of another node fails both gates.
 
+use cib_tests::text::Assertions as _;
+
 use super::summary::{accept_as_printed, headline};
 use super::verdicts::{CLUSTER, change, diff, review};
 use crate::support::sandbox::Sandbox;
@@ -50,10 +52,8 @@ fn swap_fails_until_its_entry_accepts_it() {
          `b` also gets another node's machine"
     );
     let report = diff(&sandbox).stdout;
-    assert!(
-        report.contains(RULE) && report.contains("[[allow]]"),
-        "{report}"
-    );
+    report.assert_has(RULE);
+    report.assert_has("[[allow]]");
 
     assert_eq!(accept_as_printed(&sandbox), 0);
     assert_eq!(gates(&sandbox), [0, 0, 0]);
@@ -62,12 +62,9 @@ fn swap_fails_until_its_entry_accepts_it() {
         "passed with a caution: `demo`: `a` and `b` are now fenced through other machines"
     );
     // The entry is needed only during the review.
-    assert!(
-        !sandbox
-            .run(&["new"])
-            .stdout
-            .contains("allow-without-effect")
-    );
+    sandbox
+        .run(&["new"])
+        .assert_stdout_lacks("allow-without-effect");
 }
 
 #[test]

@@ -190,9 +190,7 @@ fn both_gates_mention_a_standby() {
         (&["diff", "--fail-on=regression"], 0),
     ] {
         let ran = sandbox.run(&[command, &["old", "new"]].concat());
-        assert!(
-            ran.code == status && ran.stdout.contains("[node-in-standby]"),
-            "{ran:?}"
-        );
+        assert_eq!(ran.code, status, "{ran:?}");
+        ran.assert_stdout_has("[node-in-standby]");
     }
 }

@@ -1,5 +1,7 @@
 //! A service that a change adds, but that does not start, reaches the headline.
 
+use cib_tests::text::Assertions as _;
+
 use super::summary::{accept_as_printed, headline};
 use super::verdicts::{CLUSTER, change, diff};
 use crate::support::running_cib::running;
@@ -38,10 +40,8 @@ fn service_that_no_node_can_run_fails() {
             "failed: `demo`: adds `db`, which no node can run"
         );
         let ran = diff(&sandbox);
-        assert!(
-            ran.code == 1 && ran.stdout.contains("no node can run the new `db`"),
-            "{ran:?}"
-        );
+        assert_eq!(ran.code, 1, "{ran:?}");
+        ran.assert_stdout_has("no node can run the new `db`");
     }
 
     let new = format!("{kept_apart}{NEW}{ON_C}colocation apart -inf: db vip\n");
@@ -62,15 +62,11 @@ fn service_that_a_state_holds_is_a_warning() {
     ] {
         let sandbox = change(&old, &format!("{old}{NEW}{constraint}"));
         let text = headline(&sandbox);
-        assert!(
-            text.starts_with("passed with a caution") && text.contains(clause),
-            "{text}"
-        );
+        text.assert_starts("passed with a caution");
+        text.assert_has(clause);
         let ran = diff(&sandbox);
-        assert!(
-            ran.code == 0 && ran.stdout.contains("does not start yet"),
-            "{ran:?}"
-        );
+        assert_eq!(ran.code, 0, "{ran:?}");
+        ran.assert_stdout_has("does not start yet");
     }
 }
 
@@ -110,10 +106,8 @@ fn service_that_is_meant_to_wait_passes() {
         format!("{NEW}location when-ready db rule -inf: not_defined ready or ready ne 1\n"),
     ] {
         let ran = diff(&change(CLUSTER, &format!("{CLUSTER}{more}")));
-        assert!(
-            ran.stdout.contains("+ primitive db") && !ran.stdout.contains("the new `db`"),
-            "{ran:?}"
-        );
+        ran.assert_stdout_has("+ primitive db");
+        ran.assert_stdout_lacks("the new `db`");
     }
 }
 
@@ -123,8 +117,6 @@ fn fragment_has_no_unstarted_service() {
     let new = format!("{old}{NEW}{ON_C}");
     let sandbox = Sandbox::new(&[("old.crm", old.as_bytes()), ("new.crm", new.as_bytes())]);
     let ran = sandbox.run(&["--format=markdown", "--baseline=old.crm", "new.crm"]);
-    assert!(
-        ran.code == 0 && !ran.stdout.contains("no node can run"),
-        "{ran:?}"
-    );
+    assert_eq!(ran.code, 0, "{ran:?}");
+    ran.assert_stdout_lacks("no node can run");
 }

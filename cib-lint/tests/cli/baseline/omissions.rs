@@ -1,11 +1,12 @@
 //! A review shows each prediction and file that it skips, and finds the old version of each file.
 
+use cib_tests::text::Assertions as _;
 use serde_json::Value;
 
 use super::verdicts::{CLUSTER, COROSYNC, change, review, without};
 use crate::support::parsed_output::FORMATS;
 use crate::support::sample::{healthy, unfenced};
-use crate::support::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 const SETUP: &str = "#!/bin/sh
 pcs cluster setup demo a b c
@@ -22,7 +23,7 @@ const TWO_NODES: &str = "totem {\n version: 2\n}\nnodelist {
  node {\n name: alpha2\n nodeid: 2\n ring0_addr: 192.0.2.2\n }
 }\nquorum {\n provider: corosync_votequorum\n two_node: 1\n}\n";
 
-fn json(run: &RunResult) -> Value {
+fn json(run: &RunOutput) -> Value {
     serde_json::from_str(&run.stdout).unwrap()
 }
 
@@ -92,7 +93,7 @@ fn keeps_the_outcome_if_nothing_needs_a_prediction() {
     for old in [unpredictable(), large()] {
         let sandbox = change(&old, &old);
         let plain = json(&sandbox.run(&["--format=json", "new"]));
-        let omissions = |run: &RunResult| run.stdout.matches("the effect of this change").count();
+        let omissions = |run: &RunOutput| run.stdout.matches("the effect of this change").count();
         assert_eq!(omissions(&review(&sandbox, "json")), 0);
         let expected = outcome(&sandbox);
 
@@ -138,10 +139,8 @@ fn names_the_line_that_prevents_a_prediction() {
     let sandbox = scripts(SETUP, &format!("{SETUP}{STOP}"));
     assert_omitted(&sandbox, "if this line does not change the cluster");
     let headline = super::summary::headline(&sandbox);
-    assert!(
-        headline.contains("`data` is disabled") && headline.contains("not predicted"),
-        "{headline}"
-    );
+    headline.assert_has("`data` is disabled");
+    headline.assert_has("not predicted");
     let report = json(&review(&sandbox, "json"));
     let mut entries = report["not_checked"].as_array().unwrap().iter();
     assert_eq!(entries.find(|it| it["cause"] == "rule").unwrap()["line"], 4);
@@ -152,11 +151,11 @@ fn names_the_setting_that_allows_a_prediction() {
     let old = without(&without(CLUSTER, "node "), "property");
     let sandbox = change(&old, &old.replace("192.0.2.10", "192.0.2.11"));
     let summary = review(&sandbox, "markdown").stdout;
-    assert!(summary.contains("set `whole-cluster = true`"), "{summary}");
+    summary.assert_has("set `whole-cluster = true`");
 
     sandbox.write("cib-lint.toml", "whole-cluster = true\n");
     let summary = review(&sandbox, "markdown").stdout;
-    assert!(summary.contains("restarts `vip`"), "{summary}");
+    summary.assert_has("restarts `vip`");
 }
 
 #[test]
@@ -169,8 +168,8 @@ fn allow_comment_restores_the_prediction() {
         (at_end.clone(), format!("{at_end}{STOP}{ACCEPT}\n")),
     ] {
         let run = review(&scripts(&old, &new), "concise");
-        assert!(run.stdout.contains("takes down `web`"), "{run:?}");
-        assert!(!run.stdout.contains("allow-without-effect"), "{run:?}");
+        run.assert_stdout_has("takes down `web`");
+        run.assert_stdout_lacks("allow-without-effect");
     }
 }
 
@@ -184,17 +183,13 @@ fn allow_comment_covers_only_its_own_line() {
     let no_reason = SETUP.replace("./storage.sh", &ACCEPT.replace(" only formats a disk", ""));
     for old in [second, other_rule, no_reason] {
         let run = review(&scripts(&old, &format!("{old}{STOP}")), "concise");
-        assert!(
-            run.stderr
-                .contains("not checked: the effect of this change"),
-            "{run:?}"
-        );
+        run.assert_stderr_has("not checked: the effect of this change");
     }
 
     // Above a command that is read, the comment still has no effect.
     let stale = SETUP.replace("./storage.sh", ACCEPT.lines().next().unwrap());
     let run = scripts(&stale, &stale).run(&["new"]);
-    assert!(run.stdout.contains("allow-without-effect"), "{run:?}");
+    run.assert_stdout_has("allow-without-effect");
 }
 
 #[test]
@@ -207,12 +202,9 @@ fn shows_a_changed_copy() {
     let summary = review(&sandbox, "markdown").stdout;
     let (_, command) = summary.split_once("run `cib-lint ").unwrap();
     let arguments: Vec<_> = command.split_once('`').unwrap().0.split(' ').collect();
-    assert!(
-        sandbox
-            .run(&arguments)
-            .stdout
-            .contains("error[fencing-disabled]")
-    );
+    sandbox
+        .run(&arguments)
+        .assert_stdout_has("error[fencing-disabled]");
 
     sandbox.write("old/cib-2027-01-04.xml", healthy());
     assert_eq!(outcome(&sandbox), "unknown");
@@ -248,7 +240,7 @@ fn equal_copy_does_not_hide_the_old_version() {
             sandbox.write("new/cib-initial.xml", &old);
         }
         let run = review(&sandbox, "concise");
-        assert!(run.stdout.contains("takes down `web`"), "{run:?}");
+        run.assert_stdout_has("takes down `web`");
 
         // Without a change, the copy stays one.
         sandbox.write("new/cib.xml", &old);
@@ -297,7 +289,7 @@ fn named_backup_does_not_hide_the_old_version() {
     let sandbox = change(&old, &new);
     sandbox.write("new/cib.crm.bak", &old);
     let run = sandbox.run(&["--baseline=old", "new/cib.crm", "new/cib.crm.bak"]);
-    assert!(run.stdout.contains("takes down `job`"), "{run:?}");
+    run.assert_stdout_has("takes down `job`");
 
     // Under two new names, either can be the new version.
     sandbox.write("new/a.crm", &new);
@@ -312,16 +304,13 @@ fn named_backup_does_not_hide_the_old_version() {
             ])
             .stdout
     };
-    assert!(
-        review().contains("cannot be paired") && !review().contains("is a new cluster"),
-        "{}",
-        review()
-    );
+    review().assert_has("cannot be paired");
+    review().assert_lacks("is a new cluster");
 
     // Other clusters are simply new.
     sandbox.write("new/a.crm", old.replace("demo", "lab"));
     sandbox.write("new/b.crm", old.replace("demo", "test"));
-    assert!(!review().contains("cannot be paired"), "{}", review());
+    review().assert_lacks("cannot be paired");
 }
 
 #[test]
@@ -333,5 +322,5 @@ fn predicts_for_each_file_with_the_same_old_version() {
         old.replace("192.0.2.10", "192.0.2.10 meta target-role=Stopped"),
     );
     let run = sandbox.run(&["--baseline=old", "new/cib.crm", "next/cib.crm"]);
-    assert!(run.stdout.contains("takes down `job`"), "{run:?}");
+    run.assert_stdout_has("takes down `job`");
 }

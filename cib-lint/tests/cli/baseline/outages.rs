@@ -1,5 +1,6 @@
 //! A predicted outage fails `--baseline`, and a lost failover, colocation or fencing level gives a warning.
 
+use cib_tests::text::Assertions as _;
 use serde_json::{Value, json};
 
 use super::verdicts::{CLUSTER, COROSYNC, change, review, without};
@@ -116,10 +117,8 @@ fn saved_report_predicts_nothing() {
     let sandbox = change(&shop(), &stop(&shop(), &["shop"]));
     sandbox.run(&["old", "--output=json:old.json"]);
     let ran = sandbox.run(&["--format=markdown", "--baseline=old.json", "new"]);
-    assert!(
-        ran.code == 0 && ran.stdout.contains("; effects not predicted\n"),
-        "{ran:?}"
-    );
+    assert_eq!(ran.code, 0, "{ran:?}");
+    ran.assert_stdout_has("; effects not predicted\n");
 }
 
 #[test]
@@ -158,12 +157,9 @@ fn outage_points_into_its_own_crm_file() {
         sandbox.write(&format!("{side}/corosync.conf"), COROSYNC);
     }
     let ran = review(&sandbox, "text");
-    assert!(
-        ran.code == 1
-            && ran.stdout.contains("new/2.crm:1:11")
-            && ran.stdout.contains("systemd:cache"),
-        "{ran:?}"
-    );
+    assert_eq!(ran.code, 1, "{ran:?}");
+    ran.assert_stdout_has("new/2.crm:1:11");
+    ran.assert_stdout_has("systemd:cache");
 }
 
 #[test]
@@ -216,8 +212,6 @@ fn maintenance_is_not_the_cause_of_an_outage() {
     let new = stop(&shop(), &["shop"]) + "property maintenance-mode=true\n";
     let ran = review(&change(&shop(), &new), "concise");
     let line = ran.stdout.lines().find(|line| line.contains(RULE)).unwrap();
-    assert!(
-        line.contains("target-role") && !line.contains("maintenance-mode"),
-        "{line}"
-    );
+    line.assert_has("target-role");
+    line.assert_lacks("maintenance-mode");
 }

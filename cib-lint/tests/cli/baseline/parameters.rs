@@ -1,5 +1,7 @@
 //! Any changed parameter of a fence device may switch another machine, unless it is known to be harmless.
 
+use cib_tests::text::Assertions as _;
+
 use super::machines::gates;
 use super::summary::headline;
 use super::verdicts::{CLUSTER, change};
@@ -137,10 +139,7 @@ fn device_of_another_agent_hides_no_change() {
         old.replace("xvm params", "xvm params ipport=1230"),
     ] {
         let text = headline(&change(&old, &new));
-        assert!(
-            text.contains("`a` is now fenced through another machine"),
-            "{text}"
-        );
+        text.assert_has("`a` is now fenced through another machine");
     }
 }
 
@@ -223,10 +222,8 @@ fn only_the_reported_parameter_may_be_corrected() {
             format!("{correct} key_file=/etc/two"),
         ];
         let ran = change(&fenced_by(&both[0]), &fenced_by(&both[1])).run(&["diff", "old", "new"]);
-        assert!(
-            ran.code == 1 && ran.stdout.contains("`key_file` of `fence-a`"),
-            "{ran:?}"
-        );
+        assert_eq!(ran.code, 1, "{ran:?}");
+        ran.assert_stdout_has("`key_file` of `fence-a`");
     }
     assert_silent(
         &with_uri("qemu+ssh://root@kvm1/sytem"),
@@ -239,10 +236,8 @@ fn invalid_uri_is_an_error_and_no_other_machine() {
     let [old, new] = ["qemu+ssh://root@kvm1/system", "qemu+://root@kvm1/system"]
         .map(|uri| fenced_by(&with_uri(uri)));
     let text = headline(&change(&old, &new));
-    assert!(
-        text.starts_with("failed") && !text.contains("another machine"),
-        "{text}"
-    );
+    text.assert_starts("failed");
+    text.assert_lacks("another machine");
 }
 
 #[test]
@@ -254,6 +249,6 @@ fn machine_of_another_node_fails_whatever_else_changes() {
         .replace("a:vm1", "a:vm2 key_file=/etc/two")
         .replace("b:vm2", "b:vm1");
     let sandbox = change(&old, &new);
-    assert!(headline(&sandbox).contains("which was the machine of `b`"));
+    headline(&sandbox).assert_has("which was the machine of `b`");
     assert_eq!(gates(&sandbox), [1, 1, 1]);
 }

@@ -71,10 +71,7 @@ fn review_warns_of_a_single_failure() {
             "2.10 op monitor interval=10s meta migration-threshold=1",
         ),
     ));
-    assert!(
-        !repair.stdout.contains("if app keeps failing"),
-        "{repair:?}"
-    );
+    repair.assert_stdout_lacks("if app keeps failing");
 }
 
 #[test]
@@ -89,10 +86,8 @@ fn threshold_that_leaves_a_recovery_passes() {
         format!("{old}rsc_defaults migration-threshold=3 failure-timeout=600s\n"),
     ] {
         let ran = diff(&change(&old, &new));
-        assert!(
-            ran.code == 0 && !ran.stdout.contains("fails once, it stays"),
-            "{ran:?}"
-        );
+        assert_eq!(ran.code, 0, "{ran:?}");
+        ran.assert_stdout_lacks("fails once, it stays");
     }
 }
 
@@ -158,7 +153,7 @@ fn failed_migration_is_compared() {
     let [old, new] =
         [MIGRATES, &fences("migrate_to")].map(|services| format!("{CLUSTER}{}", stays(services)));
     let ran = diff(&change(&old, &new));
-    assert!(!ran.stdout.contains("if a migration"), "{ran:?}");
+    ran.assert_stdout_lacks("if a migration");
 }
 
 #[test]

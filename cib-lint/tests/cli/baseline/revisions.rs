@@ -2,11 +2,13 @@
 
 use saphyr::{LoadableYamlNode as _, Yaml};
 
+use cib_tests::text::Assertions as _;
+
 use super::hand_written::{typed, write_split};
 use super::verdicts::{CLUSTER, COROSYNC};
 use crate::ci::pull_requests::shell;
 use crate::ci::{ACTION, Runner, action_script};
-use crate::support::sandbox::RunResult;
+use crate::support::sandbox::RunOutput;
 
 const SETUP: &str = "#!/bin/sh
 pcs cluster setup erp e1 e2 e3
@@ -41,7 +43,7 @@ fn repository(change: &str) -> Runner {
 }
 
 /// Runs `--baseline` and `diff` on these paths.
-fn both_gates(runner: &Runner, revision: &str, paths: &str) -> [RunResult; 2] {
+fn both_gates(runner: &Runner, revision: &str, paths: &str) -> [RunOutput; 2] {
     let paths: Vec<_> = paths.split(' ').collect();
     [
         &["--baseline", revision][..],
@@ -130,14 +132,10 @@ fn diff_takes_folders_and_revisions() {
         ["bin/old", "."],
     ] {
         let ran = runner.0.run(&["diff", sides[0], sides[1]]);
-        assert!(
-            ran.code == 1 && ran.stdout.contains("restart  vip"),
-            "{ran:?}"
-        );
-        assert!(
-            ran.stdout.contains("- cluster ") && !ran.stdout.contains("web"),
-            "{ran:?}"
-        );
+        assert_eq!(ran.code, 1, "{ran:?}");
+        ran.assert_stdout_has("restart  vip");
+        ran.assert_stdout_has("- cluster ");
+        ran.assert_stdout_lacks("web");
     }
 
     // A script with another name is applied, and then creates `vip` a second time.
@@ -153,10 +151,8 @@ fn diff_takes_folders_and_revisions() {
 fn cluster_that_is_no_longer_checked_gets_a_warning() {
     for change in ["git rm -qr db", "echo \"exclude = ['db']\" >cib-lint.toml"] {
         let ran = repository(change).0.run(&["--baseline", "main", "."]);
-        assert!(
-            ran.code == 0 && ran.stdout.contains("db/cib.crm:1:1: warning[regression]"),
-            "{ran:?}"
-        );
+        assert_eq!(ran.code, 0, "{ran:?}");
+        ran.assert_stdout_has("db/cib.crm:1:1: warning[regression]");
     }
 }
 
@@ -186,10 +182,8 @@ fn named_revision_stays_exact() {
 fn baseline_is_never_the_checked_file() {
     let runner = repository(&format!("git branch db; {DISABLE} db/cib.crm"));
     for ran in both_gates(&runner, "db", "db") {
-        assert!(
-            ran.code == 2 && ran.stderr.contains("write `db^0`"),
-            "{ran:?}"
-        );
+        assert_eq!(ran.code, 2, "{ran:?}");
+        ran.assert_stderr_has("write `db^0`");
     }
     assert_eq!(
         both_gates(&runner, "db^0", "db").map(|ran| ran.code),
@@ -248,10 +242,7 @@ fn action_shows_a_restart_and_only_diff_from_fails() {
         .remove(0);
     assert!(runner.run(&["-eo", "pipefail"], &action_script(&inputs)).0);
     let summary = runner.0.read("bin/summary");
-    assert!(
-        summary.contains("**When you apply this:** restart `vip`"),
-        "{summary}"
-    );
+    summary.assert_has("**When you apply this:** restart `vip`");
     let output = runner.0.read("bin/output");
     assert_eq!(
         runner.0.read(output.trim().trim_start_matches("summary=")),
@@ -269,12 +260,10 @@ fn action_shows_a_restart_and_only_diff_from_fails() {
         step["run"].as_str().unwrap()
     );
     assert!(!runner.run(&["-eo", "pipefail"], &script).0);
-    assert!(
-        runner
-            .0
-            .read("bin/summary")
-            .contains("| **restart** | vip on ")
-    );
+    runner
+        .0
+        .read("bin/summary")
+        .assert_has("| **restart** | vip on ");
 }
 
 #[test]
@@ -325,10 +314,7 @@ fn summary_begins_with_the_verdict_of_the_job() {
         assert_eq!(run(format!("{variables}\n{diff}")), passes);
 
         for text in [runner.0.read("bin/summary"), runner.0.read(comment)] {
-            assert!(
-                text.starts_with(&format!("### cib-lint {headline}")),
-                "{text}"
-            );
+            text.assert_starts(&format!("### cib-lint {headline}"));
             assert_eq!(
                 text.matches("**When you apply this:**").count(),
                 1,
@@ -415,16 +401,10 @@ property cib-bootstrap-options: dc-version=2.1.5 stonith-enabled=true\n";
         .0
         .write("lab/cluster.crm", crm.replace("=true", "=false"));
     let headline = "### cib-lint failed: `lab/cluster.crm`: disables fencing";
-    assert!(
-        summary("lab/cluster.crm").starts_with(headline),
-        "{}",
-        summary("lab/cluster.crm")
-    );
+    summary("lab/cluster.crm").assert_starts(headline);
     let diff = runner.0.run(&["diff", "HEAD", "lab/cluster.crm"]);
-    assert!(
-        diff.code == 1 && diff.stdout.contains("stonith-enabled"),
-        "{diff:?}"
-    );
+    assert_eq!(diff.code, 1, "{diff:?}");
+    diff.assert_stdout_has("stonith-enabled");
 
     // Another cluster is no earlier version, and a deleted file in another folder is not even read.
     runner
@@ -432,10 +412,6 @@ property cib-bootstrap-options: dc-version=2.1.5 stonith-enabled=true\n";
         .write("lab/cluster.crm", crm.replace("alpha", "beta"));
     runner.0.write("other/cluster.crm", crm);
     for path in ["lab/cluster.crm", "other/cluster.crm"] {
-        assert!(
-            !summary(path).contains("When you apply this"),
-            "{}",
-            summary(path)
-        );
+        summary(path).assert_lacks("When you apply this");
     }
 }

@@ -1,5 +1,7 @@
 //! A change that weakens the settings is a caution.
 
+use cib_tests::text::Assertions as _;
+
 use super::verdicts::{CLUSTER, COROSYNC, change, review};
 use crate::ci::Runner;
 use crate::ci::pull_requests::shell;
@@ -59,10 +61,7 @@ fn weaker_settings_are_named_and_stricter_ones_pass() {
         ),
     ] {
         let line = last_line(strong, weak);
-        assert!(
-            line.contains(&format!("a caution: `new/cib-lint.toml`: {words}")),
-            "{line}"
-        );
+        line.assert_has(&format!("a caution: `new/cib-lint.toml`: {words}"));
         for (old, new) in [(weak, strong), (weak, weak)] {
             let line = last_line(old, new);
             assert!(!line.contains("caution"), "{old} to {new}: {line}");
@@ -70,11 +69,9 @@ fn weaker_settings_are_named_and_stricter_ones_pass() {
     }
 
     // Whether a changed check demands less is not known.
-    assert!(
-        last_line(CHECK, &CHECK.replace("60s", "90s"))
-            .ends_with("changes the custom check `own/monitor`")
-    );
-    assert!(!last_line(CHECK, &format!("# Since 2026.\n{CHECK}")).contains("caution"));
+    last_line(CHECK, &CHECK.replace("60s", "90s"))
+        .assert_ends("changes the custom check `own/monitor`");
+    last_line(CHECK, &format!("# Since 2026.\n{CHECK}")).assert_lacks("caution");
 }
 
 /// Creates a repository with the cluster `shop` and these settings at the top, and runs a script in it.

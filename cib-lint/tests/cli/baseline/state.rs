@@ -1,5 +1,7 @@
 //! An outage names the state that it depends on, and the status of a newer export corrects the prediction.
 
+use cib_tests::text::Assertions as _;
+use cib_tests::xml::ONLINE;
 use serde_json::json;
 
 use super::outages::{result, shop};
@@ -7,7 +9,6 @@ use super::summary::{accept_as_printed, headline};
 use super::verdicts::{COROSYNC, change, review, without};
 use crate::support::sandbox::Sandbox;
 
-const ONLINE: &str = r#"in_ccm="true" crmd="online" join="member" expected="member""#;
 const OFFLINE: &str = r#"in_ccm="false" crmd="offline" join="down" expected="down""#;
 
 /// The history of `db` on the node where it runs.
@@ -145,10 +146,8 @@ fn newer_status_adds_an_outage() {
         "failed: `demo`: takes down `db` while `b` is offline (as in the new export)"
     );
     let summary = review(&sandbox, "markdown").stdout;
-    assert!(
-        summary.contains("stop `db` on `a`") && !summary.contains("move `db`"),
-        "{summary}"
-    );
+    summary.assert_has("stop `db` on `a`");
+    summary.assert_lacks("move `db`");
     assert_eq!(accept_as_printed(&sandbox), 0);
 }
 
@@ -158,7 +157,7 @@ fn newer_status_blames_the_change_only_for_its_own_outage() {
     let failed_on_a = format!("{FAIL_COUNT}{STOPPED}");
     let sandbox = later_export(&old, &export(NOT_ON_A, &failed_on_a, (OFFLINE, "")));
     assert_eq!(result(&sandbox, &[]).0, 0);
-    assert!(headline(&sandbox).contains("caution: `demo`: the new export has `db` down"));
+    headline(&sandbox).assert_has("caution: `demo`: the new export has `db` down");
 
     let disabled = export("", RUNS, (OFFLINE, "")).replace(
         r#"<primitive id="db" class="systemd" type="db"/>"#,
@@ -191,13 +190,10 @@ fn granted_ticket_rules_out_an_outage() {
         let constraint = NEEDS_TICKET.replace("/>", &format!(r#" loss-policy="{policy}"/>"#));
         let new = with_ticket(&export(&constraint, RUNS, (ONLINE, "")));
         let summary = review(&later_export(&old, &new), "markdown").stdout;
-        assert!(
-            summary.contains("the new export rules out")
-                && !summary.contains("takes down")
-                && !summary.contains("stop `db`")
-                && !summary.contains("fences `a`"),
-            "{summary}"
-        );
+        summary.assert_has("the new export rules out");
+        summary.assert_lacks("takes down");
+        summary.assert_lacks("stop `db`");
+        summary.assert_lacks("fences `a`");
     }
 }
 
@@ -206,10 +202,8 @@ fn ticket_alone_makes_no_export_newer() {
     let old = export("", RUNS, (ONLINE, ""));
     let new = with_ticket(&export(NEEDS_TICKET, RUNS, (ONLINE, "")));
     let summary = review(&exports(&at(1000, &old), &at(1000, &new)), "markdown");
-    assert!(
-        summary.code == 1 && summary.stdout.contains("takes down `db`"),
-        "{summary:?}"
-    );
+    assert_eq!(summary.code, 1, "{summary:?}");
+    summary.assert_stdout_has("takes down `db`");
 
     // A grant that the new export lacks shows that it is not the later one.
     let old = with_ticket(&export("", RUNS, (OFFLINE, "")));
@@ -308,21 +302,13 @@ fn status_of_unknown_age_adds_no_outage() {
     let (status, outages, _) = result(&sandbox, &[]);
     assert_eq!((status, outages), (0, json!([])));
     let warning = "the new export has `db` down or unpromoted";
-    assert!(
-        headline(&sandbox).contains(warning),
-        "{}",
-        headline(&sandbox)
-    );
+    headline(&sandbox).assert_has(warning);
 
     // A service that moves, or that only the state has stopped, is no news about the change.
     let moving = export(NOT_ON_A, RUNS, (ONLINE, "<lrm id=\"m\"/>"));
     let same_configuration = export("", FAIL_COUNT, (OFFLINE, ""));
     for new in [moving, same_configuration] {
-        assert!(
-            !review(&exports(&old, &new), "markdown")
-                .stdout
-                .contains(warning)
-        );
+        review(&exports(&old, &new), "markdown").assert_stdout_lacks(warning);
     }
 }
 
@@ -371,7 +357,7 @@ fn headline_names_a_failing_service_once() {
     let stops = r#"type="db"><operations><op id="m" name="monitor" interval="10s" on-fail="stop"/></operations></primitive>"#;
     let new = old.replace(r#"type="db"/>"#, stops);
     let text = headline(&exports(&old, &new));
-    assert!(text.contains("`db` stays down if it fails"), "{text}");
+    text.assert_has("`db` stays down if it fails");
 }
 
 #[test]
@@ -406,7 +392,7 @@ fn outage_names_the_old_state() {
             headline(&sandbox),
             format!("failed: `demo`: takes down `db`{state}")
         );
-        assert!(review(&sandbox, "concise").stdout.contains(state));
+        review(&sandbox, "concise").assert_stdout_has(state);
         // A ban on all nodes is also a finding of the lint.
         assert_eq!(accept_as_printed(&sandbox), i32::from(state.is_empty()));
     }
@@ -473,10 +459,7 @@ fn new_node_hides_no_loss_and_no_outage() {
     let pinned =
         format!(r#"{NOT_ON_B}<rsc_location id="nor-c" rsc="db" node="c" score="-INFINITY"/>"#);
     let text = headline(&third_node(&pinned));
-    assert!(
-        text.contains("`db` cannot fail over if a fails; adds node `c`"),
-        "{text}"
-    );
+    text.assert_has("`db` cannot fail over if a fails; adds node `c`");
 
     assert_eq!(
         headline(&third_node(&format!("{NOT_ON_A}{NOT_ON_B}"))),

@@ -1,6 +1,7 @@
 //! The summary of a change, as the command and the library write it.
 
 use cib_lint::{Config, Gate, Linter, ReviewedChange, SourceFile, render};
+use cib_tests::text::Assertions as _;
 
 use super::outages::{shop, stop};
 use super::verdicts::{CLUSTER, COROSYNC, change, review, without};
@@ -112,10 +113,8 @@ fn change_to_corosync_is_not_predicted() {
 fn lent_corosync_conf_is_no_change() {
     let sandbox = change(CLUSTER, &CLUSTER.replace("2.10", "2.11"));
     let ran = sandbox.run(&["--format=markdown", "--baseline=old/cib.crm", "new"]);
-    assert!(
-        ran.stdout.contains("! primitive vip") && !ran.stdout.contains(" file "),
-        "{ran:?}"
-    );
+    ran.assert_stdout_has("! primitive vip");
+    ran.assert_stdout_lacks(" file ");
 }
 
 #[test]
@@ -138,7 +137,7 @@ fn summary_fits_in_a_comment() {
         sandbox.run(&["--format=markdown", "new"]),
     ] {
         assert!(ran.stdout.len() < 65_536, "{}", ran.stdout.len());
-        assert!(ran.stdout.contains("formats have all findings"), "{ran:?}");
+        ran.assert_stdout_has("formats have all findings");
     }
 }
 
@@ -164,21 +163,15 @@ fn summary_says_what_is_not_predicted() {
         ),
     ] {
         let ran = review(&change(&old, &old.replace("2.10", "2.11")), "markdown");
-        assert!(ran.stdout.contains(text), "{ran:?}");
+        ran.assert_stdout_has(text);
     }
 
     let sandbox = change(CLUSTER, &without(CLUSTER, "fence-b"));
     sandbox.write("old.json", sandbox.run(&["--format=json", "old"]).stdout);
     let ran = sandbox.run(&["--format=markdown", "--baseline=old.json", "new"]);
-    assert!(
-        ran.stdout.contains("| fencing | passed | **FAILED** |"),
-        "{ran:?}"
-    );
-    assert!(
-        ran.stdout.contains(
-            "**Not checked:** the effect of a change, because the baseline is a saved report"
-        ),
-        "{ran:?}"
+    ran.assert_stdout_has("| fencing | passed | **FAILED** |");
+    ran.assert_stdout_has(
+        "**Not checked:** the effect of a change, because the baseline is a saved report",
     );
 }
 
@@ -246,10 +239,8 @@ fn failed_headline_also_names_what_stops() {
         CLUSTER,
         &format!("{CLUSTER}property stop-all-resources=true\n"),
     ));
-    assert!(
-        text.starts_with("failed: ") && text.contains("stops `vip`"),
-        "{text}"
-    );
+    text.assert_starts("failed: ");
+    text.assert_has("stops `vip`");
 }
 
 #[test]
@@ -280,10 +271,8 @@ fn headline_states_the_consequence_of_a_finding() {
         ),
     ] {
         let text = headline(&change(old, &new));
-        assert!(
-            text.contains(expected) && !text.contains("a new cluster"),
-            "{text}"
-        );
+        text.assert_has(expected);
+        text.assert_lacks("a new cluster");
     }
 }
 
@@ -297,19 +286,16 @@ fn headline_names_added_and_removed_nodes() {
     let sandbox = change(&without_c, CLUSTER);
     sandbox.write("old/corosync.conf", two_nodes);
     let text = headline(&sandbox);
-    assert!(
-        text.starts_with("passed with a caution: `demo`: adds node `c`")
-            && !text.contains("fenced"),
-        "{text}"
-    );
+    text.assert_starts("passed with a caution: `demo`: adds node `c`");
+    text.assert_lacks("fenced");
 
     let sandbox = change(&format!("node 4: d\n{CLUSTER}"), CLUSTER);
-    assert!(headline(&sandbox).contains("removes node `d`"));
+    headline(&sandbox).assert_has("removes node `d`");
 
     // The nodes were in `corosync.conf` all along.
     let sandbox = change(&without(CLUSTER, "node "), CLUSTER);
     sandbox.write("cib-lint.toml", "whole-cluster = true\n");
-    assert!(!headline(&sandbox).contains("adds node"));
+    headline(&sandbox).assert_lacks("adds node");
 }
 
 #[test]
@@ -319,12 +305,9 @@ fn headline_tells_a_switchover_from_a_demotion() {
          location first copies role=Promoted 500: a\n"
     );
     let text = headline(&change(&old, &old.replace("500: a", "500: b")));
-    assert!(
-        text.contains("may move the promoted role of `data`"),
-        "{text}"
-    );
+    text.assert_has("may move the promoted role of `data`");
     let demoted = old.replace("promotable=true", "promotable=true target-role=Unpromoted");
-    assert!(headline(&change(&old, &demoted)).contains("demotes `data`"));
+    headline(&change(&old, &demoted)).assert_has("demotes `data`");
 }
 
 #[test]
@@ -335,20 +318,17 @@ fn new_script_is_no_new_cluster() {
         "#!/bin/sh\npcs resource disable vip\n",
     );
     let text = headline(&sandbox);
-    assert!(text.ends_with("its effects are not predicted"), "{text}");
+    text.assert_ends("its effects are not predicted");
 
     let copy = CLUSTER
         .replace("demo", "web")
         .replace("systemd:job", "systemd:job op monitor interval=60s");
     sandbox.write("new/web/cib.crm", &copy);
     let text = headline(&sandbox);
-    assert!(
-        text.contains("are both fenced through BMC `192.0.2.1`"),
-        "{text}"
-    );
+    text.assert_has("are both fenced through BMC `192.0.2.1`");
 
     sandbox.write("new/web/cib.crm", copy.replace("192.0.2.", "203.0.113."));
-    assert!(headline(&sandbox).contains("`web`: is a new cluster"));
+    headline(&sandbox).assert_has("`web`: is a new cluster");
 }
 
 /// Writes the `[[allow]]` entries that the summary prints, and returns the exit status with them.
@@ -387,7 +367,7 @@ fn printed_entry_accepts_a_planned_state() {
             "{new}"
         );
         // An audit looks for forgotten states.
-        assert!(!sandbox.run(&["new"]).stdout.contains("to accept this"));
+        sandbox.run(&["new"]).assert_stdout_lacks("to accept this");
         assert_eq!(accept_as_printed(&sandbox), 0, "{new}");
     }
 }
@@ -397,8 +377,6 @@ fn constraint_of_drbd_is_no_planned_state() {
     let new =
         format!("{CLUSTER}location drbd-fence-by-handler-r0-vip vip rule -inf: #uname ne a\n");
     let summary = review(&change(CLUSTER, &new), "markdown").stdout;
-    assert!(
-        summary.contains("location-left-by-move") && !summary.contains("[[allow]]"),
-        "{summary}"
-    );
+    summary.assert_has("location-left-by-move");
+    summary.assert_lacks("[[allow]]");
 }

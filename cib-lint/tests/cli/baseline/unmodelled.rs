@@ -1,5 +1,6 @@
 //! A changed setting that nothing reads is not checked, and never an all-clear.
 
+use cib_tests::text::Assertions as _;
 use serde_json::Value;
 
 use super::summary::headline;
@@ -40,28 +41,21 @@ fn unmodelled_setting_is_not_checked() {
     ] {
         let sandbox = change(CLUSTER, &new);
         let text = headline(&sandbox);
-        assert!(
-            text.starts_with("did not fail") && text.contains(name),
-            "{text}"
-        );
+        text.assert_starts("did not fail");
+        text.assert_has(name);
 
         let report: Value = serde_json::from_str(&review(&sandbox, "json").stdout).unwrap();
         assert!(report["not_checked"].to_string().contains(name), "{report}");
         let ran = diff(&sandbox);
-        assert!(
-            ran.code == 0 && ran.stdout.contains("not modelled"),
-            "{ran:?}"
-        );
+        assert_eq!(ran.code, 0, "{ran:?}");
+        ran.assert_stdout_has("not modelled");
     }
 }
 
 #[test]
 fn disabled_monitor_is_not_checked() {
     let ran = diff(&change(CLUSTER, &with_vip("enabled=false")));
-    assert!(
-        ran.stdout.contains("changing `enabled` of `monitor`"),
-        "{ran:?}"
-    );
+    ran.assert_stdout_has("changing `enabled` of `monitor`");
 }
 
 #[test]
@@ -76,10 +70,8 @@ fn setting_that_acts_at_once_is_not_predicted() {
     ] {
         let sandbox = change(CLUSTER, &new);
         let ran = diff(&sandbox);
-        assert!(
-            ran.code == 1 && ran.stdout.contains("actions not known"),
-            "{ran:?}"
-        );
+        assert_eq!(ran.code, 1, "{ran:?}");
+        ran.assert_stdout_has("actions not known");
         assert!(headline(&sandbox).contains("not predicted"), "{new}");
     }
 }
@@ -92,10 +84,7 @@ fn unmodelled_setting_hides_no_outage() {
         "systemd:job meta target-role=Stopped requires=quorum",
     );
     let text = headline(&change(&old, &new));
-    assert!(
-        text.starts_with("failed: `demo`: takes down `vip`"),
-        "{text}"
-    );
+    text.assert_starts("failed: `demo`: takes down `vip`");
 }
 
 #[test]
@@ -178,8 +167,6 @@ fn script_may_write_the_state_of_an_agent() {
         "crm_attribute --type crm_config --name hana_prd_site_srHook_east --update SOK\n",
     );
     let ran = sandbox.run(&["diff", "old", "hook.sh"]);
-    assert!(
-        ran.code == 0 && !ran.stdout.contains("not modelled"),
-        "{ran:?}"
-    );
+    assert_eq!(ran.code, 0, "{ran:?}");
+    ran.assert_stdout_lacks("not modelled");
 }

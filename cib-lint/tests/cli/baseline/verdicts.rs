@@ -1,6 +1,6 @@
 //! Both gates compare the verdict on each node, whatever the findings are.
 
-use crate::support::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 /// A healthy cluster of three nodes, as `crm configure show` prints it. `job` lacks a monitor.
 pub(super) const CLUSTER: &str = "node 1: a
@@ -48,12 +48,12 @@ pub(super) fn change(old: &str, new: &str) -> Sandbox {
     sandbox
 }
 
-pub(super) fn review(sandbox: &Sandbox, format: &str) -> RunResult {
+pub(super) fn review(sandbox: &Sandbox, format: &str) -> RunOutput {
     let now = "--now=2027-01-05T12:00:00Z";
     sandbox.run(&[now, "--format", format, "--baseline", "old", "new"])
 }
 
-pub(super) fn diff(sandbox: &Sandbox) -> RunResult {
+pub(super) fn diff(sandbox: &Sandbox) -> RunOutput {
     let now = "--now=2027-01-05T12:00:00Z";
     sandbox.run(&["diff", now, "--fail-on", "regression", "old", "new"])
 }
@@ -127,7 +127,7 @@ fn further_node_of_a_broken_device_fails() {
         line.is_some_and(|line| line.ends_with("(new for `d`)")),
         "{ran:?}"
     );
-    assert!(diff(&sandbox).stdout.contains("d cannot be fenced"));
+    diff(&sandbox).assert_stdout_has("d cannot be fenced");
 }
 
 #[test]
@@ -166,10 +166,10 @@ fn covered_regression_gets_a_warning_in_every_format() {
                 "{ran:?}"
             );
         }
-        assert!(review(&sandbox, "github").stdout.contains("::warning "));
+        review(&sandbox, "github").assert_stdout_has("::warning ");
         for flags in [&["--statistics"][..], &["--quiet", "--format=text"]] {
             let ran = sandbox.run(&[flags, &["--baseline", "old", "new"]].concat());
-            assert!(ran.stderr.contains("caution: after this change"), "{ran:?}");
+            ran.assert_stderr_has("caution: after this change");
         }
         assert_eq!(diff(&sandbox).code, 1);
     }
@@ -180,11 +180,9 @@ fn old_failure_gets_no_warning() {
     let old = disabled(CLUSTER);
     let sandbox = change(&old, &old.replace("2.10", "2.11"));
     let ran = review(&sandbox, "text");
-    assert!(
-        ran.code == 0 && ran.stdout.contains("failed, as before"),
-        "{ran:?}"
-    );
-    assert!(!ran.stdout.contains("after this change"), "{ran:?}");
+    assert_eq!(ran.code, 0, "{ran:?}");
+    ran.assert_stdout_has("failed, as before");
+    ran.assert_stdout_lacks("after this change");
 }
 
 #[test]
@@ -192,13 +190,8 @@ fn check_that_becomes_unknown_gets_a_warning() {
     let sandbox = change(CLUSTER, CLUSTER);
     std::fs::remove_file(sandbox.path("new/corosync.conf")).unwrap();
     let ran = review(&sandbox, "concise");
-    assert!(
-        ran.code == 0
-            && ran
-                .stdout
-                .contains("warning[regression] after this change, quorum is not checked"),
-        "{ran:?}"
-    );
+    assert_eq!(ran.code, 0, "{ran:?}");
+    ran.assert_stdout_has("warning[regression] after this change, quorum is not checked");
 
     let unknown = CLUSTER
         .replace(
@@ -207,10 +200,7 @@ fn check_that_becomes_unknown_gets_a_warning() {
         )
         .replace(" pcmk_host_list=c", "");
     let ran = review(&change(CLUSTER, &unknown), "concise");
-    assert!(
-        ran.stdout.contains("do not show the fencing of `c`"),
-        "{ran:?}"
-    );
+    ran.assert_stdout_has("do not show the fencing of `c`");
 }
 
 #[test]
@@ -221,7 +211,7 @@ fn renamed_objects_keep_their_findings() {
         .replace("fence-b", "bmc-b");
     let sandbox = change(&old, &new);
     assert_eq!([review(&sandbox, "text").code, diff(&sandbox).code], [0, 0]);
-    assert!(!review(&sandbox, "text").stdout.contains("solves"));
+    review(&sandbox, "text").assert_stdout_lacks("solves");
 }
 
 #[test]
@@ -247,10 +237,8 @@ fn weak_point_of_a_repaired_node_is_not_worse() {
         &CLUSTER.replace("list=b", "list=b.example.net"),
         CLUSTER,
     ));
-    assert!(
-        ran.stdout.contains("b can now be fenced") && !ran.stdout.contains("Worse"),
-        "{ran:?}"
-    );
+    ran.assert_stdout_has("b can now be fenced");
+    ran.assert_stdout_lacks("Worse");
 }
 
 #[test]
@@ -304,10 +292,8 @@ fn allow_for_first_object_names_the_others() {
         allow("fence-a") + &allow("fence-b") + &allow("fence-c"),
     );
     let ran = sandbox.run(&["--format=text", "new"]);
-    assert!(
-        !ran.stdout.contains("also accepts") && !ran.stdout.contains("allow-without-effect"),
-        "{ran:?}"
-    );
+    ran.assert_stdout_lacks("also accepts");
+    ran.assert_stdout_lacks("allow-without-effect");
 }
 
 #[test]
@@ -342,8 +328,6 @@ fn finding_that_another_replaces_is_not_solved() {
     let plain = without(COROSYNC, "crypto_").replace("version: 2", "version: 2\n transport: udpu");
     sandbox.write("new/corosync.conf", plain);
     let ran = review(&sandbox, "text");
-    assert!(
-        ran.stdout.contains("corosync-transport-outdated") && !ran.stdout.contains("solves"),
-        "{ran:?}"
-    );
+    ran.assert_stdout_has("corosync-transport-outdated");
+    ran.assert_stdout_lacks("solves");
 }

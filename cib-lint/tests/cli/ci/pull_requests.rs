@@ -2,6 +2,7 @@
 
 use cib_model::SourceFile;
 use cib_model::input::Translation;
+use cib_tests::text::Assertions as _;
 use saphyr::{LoadableYamlNode as _, Yaml};
 
 use super::{PAGE, Runner, action_script, component_job};
@@ -105,7 +106,7 @@ const HARMFUL: [Change; 15] = [
 fn cib(edits: Edits) -> String {
     let mut text = CLUSTER.to_owned();
     for (from, to) in edits {
-        assert!(text.contains(from), "{from}");
+        text.assert_has(from);
         text = text.replacen(from, to, 1);
     }
     let translation = Translation::of(&SourceFile::new("cib.crm", text)).unwrap();
@@ -200,16 +201,10 @@ fn revision_covers_folders_and_new_files() {
     let lint = |revision, path| runner.0.run(&["--baseline", revision, path]);
     for path in [".", "./cib.xml"] {
         let ran = lint("old", path);
-        assert!(
-            ran.code == 0 && ran.stderr.contains("solves 1 finding"),
-            "{ran:?}"
-        );
+        assert_eq!(ran.code, 0, "{ran:?}");
+        ran.assert_stderr_has("solves 1 finding");
     }
-    assert!(
-        lint("HEAD", "cib.xml")
-            .stderr
-            .contains("is the checked-out commit")
-    );
+    lint("HEAD", "cib.xml").assert_stderr_has("is the checked-out commit");
     assert_eq!(lint("mian", "cib.xml").code, 2);
 
     runner.0.write("new/cib.xml", cib(&[]));
@@ -229,16 +224,11 @@ fn gates_name_the_node_that_loses_its_level() {
     sandbox.write("old.json", &report);
     for baseline in ["old.xml", "old.json"] {
         let ran = sandbox.run(&["--baseline", baseline, "cib.xml"]);
-        assert!(
-            ran.code == 1 && ran.stdout.contains("(new for `b`)"),
-            "{ran:?}"
-        );
+        assert_eq!(ran.code, 1, "{ran:?}");
+        ran.assert_stdout_has("(new for `b`)");
     }
     let diff = sandbox.run(&["diff", "old.xml", "cib.xml"]).stdout;
-    assert!(
-        diff.contains("if the hypervisor kvm2 fails, b can no longer be fenced"),
-        "{diff}"
-    );
+    diff.assert_has("if the hypervisor kvm2 fails, b can no longer be fenced");
     assert_eq!(
         sandbox
             .run(&["diff", "--fail-on", "regression", "cib.xml", "old.xml"])
@@ -259,10 +249,7 @@ fn diff_compares_repeated_failures() {
         cib(&[("interval=10s", "interval=10s meta migration-threshold=3")]),
     );
     let diff = sandbox.run(&["diff", "limited.xml", "cib.xml"]).stdout;
-    assert!(
-        diff.contains("if vip keeps failing, it restarts in place forever"),
-        "{diff}"
-    );
+    diff.assert_has("if vip keeps failing, it restarts in place forever");
     assert_eq!(sandbox.run(&["diff", "cib.xml", "limited.xml"]).code, 0);
 }
 
@@ -274,8 +261,8 @@ fn allow_accepts_one_node_device_or_host() {
             sandbox.write("cib-lint.toml", format!("[[allow]]\nrule = 'fence-shared-hypervisor'\nsubject = '{subject}'\nreason = 'no outlet'\n"));
             sandbox.run(&["cib.xml"]).stdout
         };
-        assert!(!lint(&[]).contains("fence-shared-hypervisor"));
-        assert!(lint(NO_LEVEL_FOR_B).contains("(not accepted for `b`)"));
+        lint(&[]).assert_lacks("fence-shared-hypervisor");
+        lint(NO_LEVEL_FOR_B).assert_has("(not accepted for `b`)");
     }
 }
 

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use cib_tests::text::Assertions as _;
 use serde_json::Value;
 
 use super::{DRBD, REPORTS, cluster, run, serving, without_n2};
@@ -47,31 +48,21 @@ fn blames_the_condition_instead_of_a_correct_colocation() {
     ] {
         assert_eq!(causes(&cib, "db"), BTreeSet::from([cause.to_owned()]));
         let (text, cause) = (text(&cib), cause.replace('`', ""));
-        assert!(
-            text.contains(&format!("Present conditions {cause}")),
-            "{text}"
-        );
-        assert!(
-            text.ends_with(&format!("events, because {cause}")),
-            "{text}"
-        );
+        text.assert_has(&format!("Present conditions {cause}"));
+        text.assert_ends(&format!("events, because {cause}"));
     }
 }
 
 #[test]
 fn shows_an_offline_node_and_does_not_fence_the_last_one() {
     let offline = text(&without_n2(&serving("", ""), "down"));
-    assert!(
-        offline.contains("n2 (offline)") && !offline.contains("fences n1"),
-        "{offline}"
-    );
+    offline.assert_has("n2 (offline)");
+    offline.assert_lacks("fences n1");
 
     let healthy = text(&serving("", ""));
-    assert!(
-        healthy.contains("n2 (idle)") && healthy.contains("fences n1"),
-        "{healthy}"
-    );
-    assert!(!healthy.contains("Present conditions"), "{healthy}");
+    healthy.assert_has("n2 (idle)");
+    healthy.assert_has("fences n1");
+    healthy.assert_lacks("Present conditions");
 }
 
 #[test]
@@ -88,7 +79,7 @@ fn configuration_is_still_blamed_for_its_own_outages() {
         causes(&cib, "db"),
         BTreeSet::from(["`db` already failed on `n2`".to_owned()])
     );
-    assert!(text(&cib).ends_with("partly because db already failed on n2"));
+    text(&cib).assert_ends("partly because db already failed on n2");
 }
 
 #[test]
@@ -97,7 +88,7 @@ fn other_state_of_the_cluster_is_not_removed() {
     let cib = replicated(REPORTS, "drbd master-drbd=-INFINITY reports!");
     let causes = causes(&cib, "db");
     assert!(!causes.is_empty());
-    assert!(text(&cib).contains("because `app-with-drbd` requires drbd"));
+    text(&cib).assert_has("because `app-with-drbd` requires drbd");
     assert!(
         causes.iter().all(|it| !it.contains("reports")),
         "{causes:?}"
@@ -108,7 +99,7 @@ fn other_state_of_the_cluster_is_not_removed() {
 fn manual_ban_keeps_its_id_and_line() {
     let cib = serving("location cli-ban-app-on-n2 app -inf: n2", "");
     assert!(causes(&cib, "fs").contains("`cli-ban-app-on-n2`"));
-    assert!(text(&cib).contains("because of `cli-ban-app-on-n2` (line "));
+    text(&cib).assert_has("because of `cli-ban-app-on-n2` (line ");
 }
 
 #[test]
@@ -119,8 +110,8 @@ fn standby_counts_without_a_status() {
 <instance_attributes id="a"><nvpair id="s" name="standby" value="on"/></instance_attributes></node></nodes>
 <resources><primitive id="web" class="systemd" type="nginx"/></resources></configuration>"#;
     let stdout = text(cib);
-    assert!(stdout.contains("because n2 is in standby"), "{stdout}");
-    assert!(!stdout.contains("offline"), "{stdout}");
+    stdout.assert_has("because n2 is in standby");
+    stdout.assert_lacks("offline");
 }
 
 #[test]
@@ -149,26 +140,20 @@ fn rule_that_bans_the_other_node_is_named_too() {
     ];
     let text = text(&super::running(&format!("{}{three}\n", super::APP), &nodes));
     let cause = "because n2 is in standby, and because of `connected` (line ";
-    assert!(text.contains(cause), "{text}");
+    text.assert_has(cause);
 }
 
 #[test]
 fn failure_on_a_node_in_maintenance_is_not_noticed() {
     let frozen = text(&cluster("", "fs db vip maintenance=true", ""));
-    assert!(
-        frozen.contains("app fails NOT NOTICED: in maintenance"),
-        "{frozen}"
-    );
+    frozen.assert_has("app fails NOT NOTICED: in maintenance");
 
     let other_node = text(&serving("", "maintenance=true"));
-    assert!(
-        !other_node.contains("app fails NOT NOTICED"),
-        "{other_node}"
-    );
+    other_node.assert_lacks("app fails NOT NOTICED");
 }
 
 #[test]
 fn resource_blocked_by_a_failure_is_an_outage() {
     let text = text(&include_str!("../../status/blocked.xml").replace("fence_dummy", "fence_xvm"));
-    assert!(text.ends_with("even without a failure (backup)"), "{text}");
+    text.assert_ends("even without a failure (backup)");
 }

@@ -1,5 +1,7 @@
 //! The reasons that `status`, `drill` and `fencing` give are sentences, not rule ids or fragments.
 
+use cib_tests::text::Assertions as _;
+
 use super::{DRBD, cluster, run, serving, without_n2};
 use crate::support::running_cib::running;
 
@@ -19,11 +21,6 @@ fn text(cib: &str, arguments: &[&str]) -> String {
     stdout.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-#[track_caller]
-fn assert_contains(text: &str, part: &str) {
-    assert!(text.contains(part), "{text}");
-}
-
 /// Returns a cluster whose DRBD runs unpromoted on `n1`, after the fence handler has allowed only one node.
 fn fenced_by_drbd(allowed: &str) -> String {
     let constraint = format!(
@@ -37,19 +34,18 @@ fn fenced_by_drbd(allowed: &str) -> String {
 fn status_names_offline_node_and_stale_replica() {
     let cib = without_n2(&running(HANA, &[("n1", BEHIND), ("n2", "")]), "down");
     let status = text(&cib, &["status"]);
-    assert_contains(
-        &status,
-        "is down: n2 is offline, and the replica of hana on n1 is not in sync (SFAIL)",
-    );
-    assert_contains(&status, "on n2, run");
+    status
+        .assert_has("is down: n2 is offline, and the replica of hana on n1 is not in sync (SFAIL)");
+    status.assert_has("on n2, run");
 }
 
 #[test]
 fn missing_score_does_not_prove_a_stale_replica() {
     let cib = running(HANA, &[("n1", "sbd hana"), ("n2", "hana")]);
     let status = text(&cib, &["status"]);
-    assert_contains(&status, "is down: the agent of hana allows no promotion");
-    assert!(!status.contains("in sync") && !status.contains("offline"));
+    status.assert_has("is down: the agent of hana allows no promotion");
+    status.assert_lacks("in sync");
+    status.assert_lacks("offline");
 }
 
 #[test]
@@ -62,32 +58,26 @@ fn only_a_possible_primary_is_blamed() {
     let (stale, latest) = ("sbd db db-data-status=DISCONNECT", "db-data-status=LATEST");
 
     let status = cib(stale, &format!("{latest} standby=on"));
-    assert_contains(
-        &status,
-        "is down: n2 is in standby, and the replica of db on n1",
-    );
+    status.assert_has("is down: n2 is in standby, and the replica of db on n1");
 
     // The node with the latest data runs, or has failed, so the absent one is not the cause.
     let status = cib(stale, &format!("{latest} db"));
-    assert_contains(&status, "it has recorded DISCONNECT on n1, LATEST on n2");
-    assert_contains(&status, "check the replication");
+    status.assert_has("it has recorded DISCONNECT on n1, LATEST on n2");
+    status.assert_has("check the replication");
     let status = cib(stale, &format!("{latest} db!"));
-    assert!(!status.contains("is down: n3"), "{status}");
+    status.assert_lacks("is down: n3");
 }
 
 #[test]
 fn status_names_offline_node_and_outdated_data() {
     let status = text(&fenced_by_drbd("n2"), &["status"]);
-    assert_contains(
-        &status,
-        "n2 is offline, and the data of drbd on n1 is outdated",
-    );
-    assert_contains(&status, "must stay until a resync removes it");
-    assert_contains(&status, "on n2, run");
+    status.assert_has("n2 is offline, and the data of drbd on n1 is outdated");
+    status.assert_has("must stay until a resync removes it");
+    status.assert_has("on n2, run");
 
     // The handler has outdated the node that is offline.
     let status = text(&fenced_by_drbd("n1"), &["status"]);
-    assert!(!status.contains("on n1 is outdated"), "{status}");
+    status.assert_lacks("on n1 is outdated");
 }
 
 #[test]
@@ -95,7 +85,7 @@ fn constraint_against_promotion_is_a_sentence() {
     let constraint = "location never main role=Promoted -inf: n1";
     let cib = cluster(&format!("{DRBD}{constraint}"), "drbd master-drbd=10000", "");
     let status = text(&without_n2(&cib, "down"), &["status"]);
-    assert_contains(&status, "on n1, the constraint never does not allow it");
+    status.assert_has("on n1, the constraint never does not allow it");
 }
 
 #[test]
@@ -126,19 +116,11 @@ fn drill_begins_with_the_outage_and_its_cause() {
     };
 
     let line = first_line(BEHIND);
-    assert!(
-        line.starts_with("Fire drill of the cluster: an outage of ip and hana in "),
-        "{line}"
-    );
-    assert!(
-        line.ends_with(" events, because the replica on n2 is not in sync (SFAIL)"),
-        "{line}"
-    );
+    line.assert_starts("Fire drill of the cluster: an outage of ip and hana in ");
+    line.assert_ends(" events, because the replica on n2 is not in sync (SFAIL)");
     let line = first_line(IN_SYNC);
-    assert!(
-        !line.contains("an outage") && !line.contains("sync"),
-        "{line}"
-    );
+    line.assert_lacks("an outage");
+    line.assert_lacks("sync");
 }
 
 #[test]
@@ -150,7 +132,7 @@ fn broken_fencing_is_explained_in_words() {
     for command in ["status", "drill", "fencing"] {
         let output = text(&cib, &[command]).to_lowercase().replace('`', "");
         let reason = summary.to_lowercase().replace('`', "");
-        assert_contains(&output, &format!("because {reason}"));
-        assert!(!output.contains("of reset-method-reboot"), "{output}");
+        output.assert_has(&format!("because {reason}"));
+        output.assert_lacks("of reset-method-reboot");
     }
 }

@@ -1,5 +1,7 @@
 //! The first line of `status`, and the order of its next actions.
 
+use cib_tests::text::Assertions as _;
+
 use super::{DRBD, REPORTS, cluster, run, serving, without_n2};
 
 #[track_caller]
@@ -51,14 +53,9 @@ fn unrelated_condition_is_not_the_cause() {
     let cib = cluster(&(ban + ping), "fs db vip reports pingd=1", "pingd=0");
     let stdout = run(&cib, &["status"]).stdout;
     let first = stdout.lines().next().unwrap();
-    assert!(
-        first.contains("if n1 fails, app cannot run anywhere: n2 cannot take over"),
-        "{first}"
-    );
-    assert!(
-        first.contains("connected") && !first.contains("manual"),
-        "{first}"
-    );
+    first.assert_has("if n1 fails, app cannot run anywhere: n2 cannot take over");
+    first.assert_has("connected");
+    first.assert_lacks("manual");
 }
 
 #[test]
@@ -130,10 +127,8 @@ fn recovery_that_cannot_proceed_is_not_called_starting() {
     ] {
         let stdout = run(fixture, &["status"]).stdout;
         let first = stdout.lines().next().unwrap();
-        assert!(
-            first.contains(" down: ") && !first.contains("starting"),
-            "{first}"
-        );
+        first.assert_has(" down: ");
+        first.assert_lacks("starting");
     }
 }
 
@@ -163,12 +158,12 @@ fn actions_are_listed_in_the_order_in_which_they_run() {
 fn group_members_share_one_row() {
     let stdout = run(&cluster("", "fs!", "fs!"), &["status"]).stdout;
     let row = "db, vip  DOWN  needs fs, which is down and starts earlier in group app";
-    assert!(stdout.contains(row), "{stdout}");
+    stdout.assert_has(row);
 
     // `fs` is only about to start, so it is not what keeps `vip` down.
     let later = cluster("property enable-startup-probes=false", "db!", "db!");
     let stdout = run(&later, &["status"]).stdout;
-    assert!(stdout.contains("vip  DOWN  needs db, which"), "{stdout}");
+    stdout.assert_has("vip  DOWN  needs db, which");
 }
 
 #[test]
@@ -184,7 +179,8 @@ fn first_line_and_nagios_skip_a_node_that_is_no_candidate() {
     );
 
     let nagios = run(&cib, &["status", "--format", "nagios"]).stdout;
-    assert!(nagios.contains(ban) && !nagios.contains("n3"), "{nagios}");
+    nagios.assert_has(ban);
+    nagios.assert_lacks("n3");
 }
 
 #[test]
@@ -192,7 +188,7 @@ fn standby_does_not_hide_a_constraint() {
     let cib = serving("location never db -inf: n2", "standby=on");
     let line = "All 3 services are running, but cannot fail over: n2 is in standby, and even with every node available, ";
     let stdout = run(&cib, &["status"]).stdout;
-    assert!(stdout.starts_with(line), "{stdout}");
+    stdout.assert_starts(line);
 }
 
 #[test]
@@ -200,7 +196,7 @@ fn service_that_loses_a_dependency_can_still_fail_over() {
     let more = "primitive license Dummy\nlocation only license -inf: n2\norder first Mandatory: license app";
     let stdout = run(&cluster(more, "license", "fs db vip"), &["status"]).stdout;
     let line = "All 4 services are running, but if n1 fails, app cannot run anywhere";
-    assert!(stdout.starts_with(line), "{stdout}");
+    stdout.assert_starts(line);
 }
 
 #[test]

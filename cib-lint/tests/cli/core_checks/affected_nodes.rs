@@ -1,5 +1,7 @@
 //! A mistake is charged to the nodes and the checks that it concerns, and to no others.
 
+use cib_tests::text::Assertions as _;
+
 use crate::support::sandbox::Sandbox;
 use crate::support::small_cluster::{checks, files, nodes, reports, verdicts, with_bmcs};
 
@@ -158,6 +160,6 @@ fn refresh_spares_only_what_has_changed_before() {
         );
         let text = sandbox.run(&["diff", "cib.crm", "change.sh"]).stdout;
         assert_eq!(text.contains("ends: 1 restart"), restarts, "{text}");
-        assert!(text.contains("assumed: a refresh finds"), "{text}");
+        text.assert_has("assumed: a refresh finds");
     }
 }

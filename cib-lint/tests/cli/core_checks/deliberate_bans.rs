@@ -86,9 +86,6 @@ fn copied_ban_in_a_pair_is_fixed() {
         let sandbox = Sandbox::new(&[("cib.crm", text.as_bytes())]);
         assert_eq!(sandbox.run(&["cib.crm"]).code, 1);
         let ran = sandbox.run(&["--diff", "--unsafe-fixes", "cib.crm"]);
-        assert!(
-            ran.stdout.contains("+location l2 st-n2 -inf: n2"),
-            "{ran:?}"
-        );
+        ran.assert_stdout_has("+location l2 st-n2 -inf: n2");
     }
 }

@@ -1,5 +1,7 @@
 //! The fencer still obeys a ban of a fence device after it has expired.
 
+use cib_tests::text::Assertions as _;
+
 use crate::support::sandbox::Sandbox;
 
 /// Returns a pair with one shared device, which runs on `active`, and whose ban from `n1` has expired.
@@ -14,7 +16,7 @@ fn cib(id: &str, active: &str) -> String {
         "primitive vip Dummy op monitor interval=10s\nlocation home vip 1: n1\n",
         &[(other, "vip"), (active, "sbd")],
     );
-    assert!(cib.contains("<constraints>"));
+    cib.assert_has("<constraints>");
     cib.replace("<constraints>", &ban)
 }
 
@@ -22,13 +24,7 @@ fn cib(id: &str, active: &str) -> String {
 fn banned_node_counts_only_if_it_runs_the_device() {
     let fencing = |active| Sandbox::new(&[]).feed(&["fencing", "-"], cib("x", active).as_bytes());
     let result = fencing("n2");
-    assert!(
-        result
-            .stdout
-            .contains("n2    CANNOT BE FENCED  `n1` may be unable"),
-        "{}",
-        result.stdout
-    );
+    result.assert_stdout_has("n2    CANNOT BE FENCED  `n1` may be unable");
     assert_eq!(fencing("n1").code, 0);
 }
 
@@ -46,7 +42,7 @@ fn command_fits_the_id_of_the_ban() {
             let output = Sandbox::new(&[])
                 .feed(args, cib(id, "n2").as_bytes())
                 .stdout;
-            assert!(output.contains(command), "{output}");
+            output.assert_has(command);
         }
     }
 }

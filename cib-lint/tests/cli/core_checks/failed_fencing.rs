@@ -1,5 +1,6 @@
 //! A failed fencing breaks a node that still waits for it, and disputes any other until a device has fenced it.
 
+use cib_tests::text::Assertions as _;
 use serde_json::Value;
 
 use super::running_votes::{PAIR, TWO_NODE, node, run_live, votes};
@@ -156,18 +157,14 @@ fn earlier_failure_names_probe_test_and_cleanup() {
         assert_eq!(json(&sandbox, "drill")["outcome"], "unknown");
 
         let monitoring = run_live(&sandbox, &["status", "--format=nagios"], &[]);
-        assert!(
-            monitoring.code == 1 && monitoring.stdout.contains("attempt to fence n2"),
-            "{monitoring:?}"
-        );
+        assert_eq!(monitoring.code, 1, "{monitoring:?}");
+        monitoring.assert_stdout_has("attempt to fence n2");
     }
 
     let repaired = cluster(&online(), &[SUCCEEDED, FAILED]);
     let monitoring = run_live(&repaired, &["status", "--format=nagios"], &[]);
-    assert!(
-        monitoring.stdout.contains("running") && !monitoring.stdout.contains("attempt"),
-        "{monitoring:?}"
-    );
+    monitoring.assert_stdout_has("running");
+    monitoring.assert_stdout_lacks("attempt");
 }
 
 #[test]
@@ -242,7 +239,7 @@ fn fenced_node_that_stays_away_may_be_cut_off() {
         (stopped_later, &[SUCCEEDED], false),
     ] {
         let report = json(&cluster(&pinned(cib), attempts), "status").to_string();
-        assert!(report.contains("systemctl start pacemaker"), "{report}");
+        report.assert_has("systemctl start pacemaker");
         assert_eq!(report.contains(DOUBT), is_doubted, "{report}");
     }
 }
@@ -277,6 +274,6 @@ fn retry_has_the_timeout_of_the_cluster() {
         }
 
         let status = run_live(&waiting, &["status", "--commands=pcs"], &[]).stdout;
-        assert!(status.contains(&format!("{in_pcs}\n")), "{status}");
+        status.assert_has(&format!("{in_pcs}\n"));
     }
 }

@@ -1,6 +1,7 @@
 //! The line of each core check states a fact about the cluster, and the log says what to do.
 
 use cib_tests::ending::check_line;
+use cib_tests::text::Assertions as _;
 
 use super::json;
 use crate::support::small_cluster::{files, nodes, with_bmcs};
@@ -32,7 +33,7 @@ fn assert_help(cib: &str, check: &str, help: &str) {
 #[track_caller]
 fn assert_finding(cib: &str, text: &str) {
     let stdout = files(cib, 0, "").run(&["cib.crm"]).stdout;
-    assert!(stdout.contains(text), "{stdout}");
+    stdout.assert_has(text);
 }
 
 fn with_device(size: usize, agent_and_parameters: &str) -> String {
@@ -93,7 +94,8 @@ fn undecided_fencing_names_its_one_reason() {
         let cib = with_device(3, device);
         assert_line(&cib, "fencing", &["not checked: ", text]);
         let table = files(&cib, 3, "").run(&["fencing", "cib.crm"]).stdout;
-        assert!(table.contains(text) && !table.contains("0 of 3"), "{table}");
+        table.assert_has(text);
+        table.assert_lacks("0 of 3");
     }
 }
 
@@ -146,7 +148,7 @@ fn finding_that_changes_or_is_excused_is_no_consequence() {
     ] {
         let stdout = files(&cib, 3, "").run(&["cib.crm"]).stdout;
         let line = stdout.lines().find(|line| line.contains(rule)).unwrap();
-        assert!(!line.contains("follows from"), "{line}");
+        line.assert_lacks("follows from");
     }
 }
 
@@ -155,10 +157,7 @@ fn race_says_if_corosync_conf_could_settle_it() {
     let sandbox = files(&with_bmcs(2, ""), 2, "two_node: 1");
     for (path, is_open) in [("cib.crm", true), (".", false)] {
         let report = sandbox.run(&["--format=json", path]).stdout;
-        assert!(
-            report.contains("set `pcmk_delay_base=10s` on `st1`"),
-            "{report}"
-        );
+        report.assert_has("set `pcmk_delay_base=10s` on `st1`");
         assert_eq!(report.contains("if you use a quorum device"), is_open);
     }
 }
@@ -180,7 +179,7 @@ fn html_colours_results_and_counts_similar_findings() {
         "\nb.warning,",
         "</a> (and 1 similar finding)",
     ] {
-        assert!(page.contains(part), "{part}");
+        page.assert_has(part);
     }
 }
 
@@ -204,10 +203,7 @@ fn copied_device_gets_one_remedy() {
 #[test]
 fn quorum_of_a_larger_cluster_names_its_majority() {
     let stderr = files(&with_bmcs(5, ""), 5, "").run(&["."]).stderr;
-    assert!(
-        stderr.contains("any one of the 5 nodes can fail: quorum needs 3 of 5 votes"),
-        "{stderr}"
-    );
+    stderr.assert_has("any one of the 5 nodes can fail: quorum needs 3 of 5 votes");
 }
 
 #[test]
@@ -231,6 +227,6 @@ fn third_node_is_never_advised_together_with_two_node() {
         let report = files(&with_bmcs(3, ""), 2, quorum)
             .run(&["--format=json", "."])
             .stdout;
-        assert!(report.contains(advice), "{report}");
+        report.assert_has(advice);
     }
 }

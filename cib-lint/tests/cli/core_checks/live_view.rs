@@ -1,5 +1,7 @@
 //! With `--live`, every command says which CIB it has read, and takes quorum from corosync until there is a status.
 
+use cib_tests::text::Assertions as _;
+
 use super::running_votes::{PAIR, TWO_NODE, node, run_live, run_with_tools, votes};
 use crate::support::sandbox::Sandbox;
 
@@ -83,10 +85,7 @@ fn every_command_notes_the_variable() {
 
     // Pacemaker ignores an empty name.
     let result = run_live(&sandbox, &["--format=text"], &[("CIB_shadow", "")]);
-    assert!(
-        result.stdout.contains("Passed: the running cluster"),
-        "{result:?}"
-    );
+    result.assert_stdout_has("Passed: the running cluster");
 }
 
 #[test]
@@ -110,15 +109,8 @@ fn corosync_shows_lost_quorum_without_node_states() {
     }
 
     let report = run_live(&alone, &["--format=json"], &[]).stdout;
-    assert!(
-        report.contains("\"`n2` may still be running the services"),
-        "{report}"
-    );
-    assert!(
-        !run_live(&alone, &["fencing"], &[])
-            .stdout
-            .contains("Passed")
-    );
+    report.assert_has("\"`n2` may still be running the services");
+    run_live(&alone, &["fencing"], &[]).assert_stdout_lacks("Passed");
 }
 
 #[test]
@@ -140,15 +132,10 @@ fn monitoring_is_critical_only_without_quorum() {
         ),
     ] {
         let plugin = run_live(sandbox, &["status", "--format=nagios"], variables);
-        assert!(
-            plugin.code == state && plugin.stdout.contains(line),
-            "{plugin:?}"
-        );
+        assert_eq!(plugin.code, state, "{plugin:?}");
+        plugin.assert_stdout_has(line);
         let metrics = run_live(sandbox, &["status", "--format=prometheus"], variables).stdout;
-        assert!(
-            metrics.ends_with(&format!("cib_lint_state {state}\n")),
-            "{metrics}"
-        );
+        metrics.assert_ends(&format!("cib_lint_state {state}\n"));
         assert_eq!(run_live(sandbox, &["status"], variables).code, 2);
     }
 }
@@ -172,10 +159,7 @@ fn text_after_a_name_hides_no_member() {
         "1 1 A,NV,NMW n1 [site A] (local)",
     );
     let report = run_live(&sandbox, &["--format=json"], &[]).stdout;
-    assert!(
-        report.contains("\"`n2` may still be running the services"),
-        "{report}"
-    );
+    report.assert_has("\"`n2` may still be running the services");
 }
 
 #[test]
@@ -190,9 +174,7 @@ fn missing_shadow_is_named_as_the_cause() {
         (&[], "check that Pacemaker runs"),
     ] {
         let plugin = run_live(&sandbox, &["status", "--format=nagios"], variables);
-        assert!(
-            plugin.code == 3 && plugin.stdout.contains(words),
-            "{plugin:?}"
-        );
+        assert_eq!(plugin.code, 3, "{plugin:?}");
+        plugin.assert_stdout_has(words);
     }
 }

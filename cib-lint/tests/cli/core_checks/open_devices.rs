@@ -1,5 +1,7 @@
 //! Devices that are disabled, or may need a newer agent.
 
+use cib_tests::text::Assertions as _;
+
 use crate::support::sandbox::Sandbox;
 
 fn report(cib: &str, arguments: &[&str]) -> String {
@@ -17,29 +19,19 @@ fn shared_machine_comes_before_enabling_device() {
         )
     };
     let text = report(&disabled("b:vm1"), &["--commands=pcs"]);
-    assert!(
-        text.contains("help: first check the target of `fence-b`: domain `vm1`"),
-        "{text}"
-    );
-    assert!(
-        !text.contains("help: enable")
-            && !text.contains("help: remove `target-role`")
-            && !text.contains("pcs stonith enable"),
-        "{text}"
-    );
+    text.assert_has("help: first check the target of `fence-b`: domain `vm1`");
+    text.assert_lacks("help: enable");
+    text.assert_lacks("help: remove `target-role`");
+    text.assert_lacks("pcs stonith enable");
 
     let working = "primitive fence-b2 stonith:fence_xvm params pcmk_host_map=b:vm2\n";
     let text = report(&(disabled("b:vm1") + working), &[]);
-    assert!(
-        !text.contains("fence-plug-shared") && text.contains("help: first check the target"),
-        "{text}"
-    );
+    text.assert_lacks("fence-plug-shared");
+    text.assert_has("help: first check the target");
 
     let text = report(&disabled("b:vm2"), &[]);
-    assert!(
-        !text.contains("fence-plug-shared") && text.contains("help: remove `target-role`"),
-        "{text}"
-    );
+    text.assert_lacks("fence-plug-shared");
+    text.assert_has("help: remove `target-role`");
 }
 
 #[test]
@@ -71,5 +63,5 @@ fn race_of_a_further_device_keeps_the_survivor() {
          primitive spare stonith:fence_xvm params pcmk_host_map=b:vm2 meta target-role=Stopped\nproperty options: dc-version=2.1.5\n",
         &[],
     );
-    assert!(text.contains("on `spare` so that `b` survives"), "{text}");
+    text.assert_has("on `spare` so that `b` survives");
 }

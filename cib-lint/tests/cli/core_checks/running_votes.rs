@@ -3,7 +3,9 @@
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 
-use crate::support::sandbox::{RunResult, Sandbox};
+use cib_tests::text::Assertions as _;
+
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 pub(super) const TWO_NODE: &str = "two_node: 1";
 const DEVICE: &str = "device {\nmodel: net\nvotes: 1\nnet {\nhost: 192.0.2.9\n}\n}";
@@ -47,7 +49,7 @@ pub(super) fn node(quorum: &str, tools: &str) -> Sandbox {
     sandbox
 }
 
-pub(super) fn run_live(sandbox: &Sandbox, args: &[&str], variables: &[(&str, &str)]) -> RunResult {
+pub(super) fn run_live(sandbox: &Sandbox, args: &[&str], variables: &[(&str, &str)]) -> RunOutput {
     // `status --live` and `show --live` take no files, so they know only the running votes.
     let files: &[&str] = if matches!(args.first(), Some(&("status" | "show"))) {
         &[]
@@ -61,7 +63,7 @@ pub(super) fn run_with_tools(
     sandbox: &Sandbox,
     args: &[&str],
     variables: &[(&str, &str)],
-) -> RunResult {
+) -> RunOutput {
     let mut command = sandbox.command(args);
     let path = format!("{}:/bin:/usr/bin", sandbox.0.path().display());
     command.env("PATH", path).envs(variables.iter().copied());
@@ -79,9 +81,9 @@ fn every_command_uses_the_running_votes() {
         (&["status"], "the cluster loses quorum"),
     ] {
         let output = run_live(&loaded, command, &[]).stdout;
-        assert!(!output.contains(words), "{output}");
+        output.assert_lacks(words);
         let output = run_live(&unloaded, command, &[]).stdout;
-        assert!(output.contains(words), "{output}");
+        output.assert_has(words);
     }
 }
 
@@ -90,10 +92,7 @@ fn file_decides_if_it_is_worse() {
     let sandbox = node("", &votes(2, "2Node Quorate WaitForAll", PAIR));
     assert_eq!(run_live(&sandbox, &["fencing"], &[]).code, 1);
     let report = run_live(&sandbox, &["--format", "json"], &[]).stdout;
-    assert!(
-        report.contains("correct the votes in corosync.conf before loading it"),
-        "{report}"
-    );
+    report.assert_has("correct the votes in corosync.conf before loading it");
 }
 
 #[test]
@@ -106,7 +105,7 @@ fn third_node_is_not_loaded_with_two_node() {
             corosync_conf(quorum).replace("nodelist {", third),
         );
         let report = run_live(&sandbox, &["--format", "json"], &[]).stdout;
-        assert!(report.contains("corosync-not-reloaded"), "{report}");
+        report.assert_has("corosync-not-reloaded");
         assert_eq!(report.contains("before loading it"), must_wait, "{report}");
     }
 }
@@ -117,17 +116,15 @@ fn device_counts_only_where_it_votes() {
     let tools = votes(3, "Quorate Qdevice", members);
     // With this file, the device would not start again.
     let unnamed = run_live(&node(DEVICE, &tools), &["fencing"], &[]).stdout;
-    assert!(unnamed.contains("2 of 2 nodes CANNOT"), "{unnamed}");
+    unnamed.assert_has("2 of 2 nodes CANNOT");
 
     let sandbox = node(
         &format!("{DEVICE}\n}}\ntotem {{\ncluster_name: lab"),
         &tools,
     );
     let output = run_live(&sandbox, &["fencing"], &[]).stdout;
-    assert!(
-        output.contains("n1    CANNOT BE FENCED") && output.contains("n2    sbd"),
-        "{output}"
-    );
+    output.assert_has("n1    CANNOT BE FENCED");
+    output.assert_has("n2    sbd");
 }
 
 #[test]
@@ -137,7 +134,7 @@ fn node_that_corosync_does_not_expect_has_no_vote() {
         // Without a named file, that of this machine would be read.
         sandbox.write("sbd", "SBD_DEVICE=/dev/disk/by-id/sbd\n");
         let output = run_with_tools(&sandbox, &["fencing", "--live", "sbd"], &[]).stdout;
-        assert!(output.contains(words), "{output}");
+        output.assert_has(words);
     }
 }
 
@@ -145,7 +142,7 @@ fn node_that_corosync_does_not_expect_has_no_vote() {
 fn answer_without_quorum_is_read() {
     let script = format!("{}; exit 2", votes(2, "", "1 1 n1 (local)"));
     let output = run_live(&node(TWO_NODE, &script), &[], &[]).stdout;
-    assert!(output.contains("corosync-not-reloaded"), "{output}");
+    output.assert_has("corosync-not-reloaded");
 }
 
 #[test]
@@ -186,7 +183,7 @@ fn worst_copy_decides_in_any_order() {
             let output = sandbox
                 .run(&[&[command, "cib.xml"][..], &copies].concat())
                 .stdout;
-            assert!(output.contains(words), "{output}");
+            output.assert_has(words);
         }
     }
 }
@@ -202,18 +199,15 @@ fn undoing_an_unloaded_edit_needs_no_restart() {
         )
         .stdout
     };
-    assert!(help("Quorate AutoTieBreaker").contains("restart the whole cluster"));
-    assert!(!help("2Node Quorate WaitForAll").contains("restart the whole cluster"));
+    help("Quorate AutoTieBreaker").assert_has("restart the whole cluster");
+    help("2Node Quorate WaitForAll").assert_lacks("restart the whole cluster");
 }
 
 #[test]
 fn pass_says_that_only_this_node_was_asked() {
     let sandbox = node(TWO_NODE, &votes(2, "2Node Quorate WaitForAll", PAIR));
     let report = run_live(&sandbox, &["--format", "json"], &[]).stdout;
-    assert!(
-        report.contains("assumes that the other nodes have loaded the same"),
-        "{report}"
-    );
+    report.assert_has("assumes that the other nodes have loaded the same");
 }
 
 #[test]
@@ -278,11 +272,8 @@ fn lone_node_is_told_about_wait_for_all() {
             );
         }
         let report = run_live(&sandbox, &["fencing"], &[]);
-        assert!(
-            report.stderr.contains("has no quorum") && !report.stdout.contains("Passed"),
-            "{}",
-            report.stdout
-        );
+        report.assert_stderr_has("has no quorum");
+        report.assert_stdout_lacks("Passed");
     }
 }
 
@@ -314,7 +305,7 @@ fn node_without_quorum_first_doubts_that_its_peer_is_off() {
             });
             assert_eq!(findings.len(), 2, "{lint}");
             for help in findings.iter().map(|it| it["help"].as_str().unwrap()) {
-                assert!(help.starts_with(WARNING), "{help}");
+                help.assert_starts(WARNING);
                 let is_harmful =
                     |step: &&str| step.contains("cancel_wait") || step.contains("--confirm");
                 let mut harmful = help.split("; ").filter(is_harmful);
@@ -324,21 +315,18 @@ fn node_without_quorum_first_doubts_that_its_peer_is_off() {
                 );
             }
 
-            assert!(json("status").to_string().contains(WARNING));
+            json("status").to_string().assert_has(WARNING);
             let status = run_live(&sandbox, &["status"], &[]).stdout;
-            assert!(
-                status.starts_with("The only service is not running on n1: "),
-                "{status}"
-            );
-            assert!(
-                status.contains("NOT HERE") && !status.contains("DOWN"),
-                "{status}"
-            );
+            status.assert_starts("The only service is not running on n1: ");
+            status.assert_has("NOT HERE");
+            status.assert_lacks("DOWN");
 
             // With quorum, no other partition can serve.
             sandbox.write("live.txt", cib);
             for command in ["check", "status"] {
-                assert!(!json(command).to_string().contains("may still be running"));
+                json(command)
+                    .to_string()
+                    .assert_lacks("may still be running");
             }
         }
     }
@@ -361,7 +349,7 @@ fn lone_node_confirms_a_peer_without_fencing() {
         );
         for command in ["check", "status"] {
             let report = run_live(&sandbox, &[command, "--format=json"], &[]).stdout;
-            assert!(report.contains("cancel_wait_for_all"), "{report}");
+            report.assert_has("cancel_wait_for_all");
             assert_eq!(
                 report.contains("then run `stonith_admin --confirm n2`"),
                 is_confirmed,
@@ -391,7 +379,7 @@ fn saved_start_failure_qualifies_the_passed_lines() {
 fn failed_start_without_fallback_is_not_checked() {
     const SPARE: &str = "primitive spare stonith:fence_xvm params pcmk_host_list=n1,n2\n";
     let sandbox = node(TWO_NODE, &votes(2, "2Node Quorate WaitForAll", PAIR));
-    let result = |run: RunResult| {
+    let result = |run: RunOutput| {
         let report: serde_json::Value = serde_json::from_str(&run.stdout).unwrap();
         report["core_checks"][0]["result"].clone()
     };
@@ -414,10 +402,7 @@ fn failed_start_without_fallback_is_not_checked() {
     }
     for command in ["check", "fencing", "status"] {
         let report = run_live(&sandbox, &[command, "--format=json"], &[]).stdout;
-        assert!(
-            report.contains("cib-lint fencing --live --probe"),
-            "{report}"
-        );
+        report.assert_has("cib-lint fencing --live --probe");
     }
     // A saved status is stale.
     assert_eq!(
@@ -454,10 +439,7 @@ fn votes_are_loaded_before_a_rolling_restart() {
         let sandbox = node(TWO_NODE, &votes(expected, flags, PAIR));
         sandbox.write("live.txt", &cib);
         let report = run_live(&sandbox, &["--format=json"], &[]).stdout;
-        assert!(
-            report.contains("on each remaining node in turn"),
-            "{report}"
-        );
+        report.assert_has("on each remaining node in turn");
         assert_eq!(
             report.contains("first correct and load the votes"),
             !is_loaded,

@@ -1,5 +1,7 @@
 //! The survivor of a failure needs its votes, and must stay alive.
 
+use cib_tests::text::Assertions as _;
+
 use crate::support::small_cluster::{checks, files, nodes, reports, verdicts, with_bmcs};
 
 const DEVICE: &str =
@@ -40,10 +42,7 @@ fn sbd_without_disk_resets_the_survivor() {
     let text = sandbox
         .run(&["--format=json", "cib.crm", "corosync.conf", "sbd"])
         .stdout;
-    assert!(
-        text.contains("or more on every node); then copy corosync.conf to all nodes, and restart"),
-        "{text}"
-    );
+    text.assert_has("or more on every node); then copy corosync.conf to all nodes, and restart");
 
     sandbox.write("sbd", "SBD_DEVICE=/dev/mapper/sbd\n");
     assert_eq!(verdicts(&sandbox), ["fenceable"; 2]);

@@ -20,7 +20,7 @@ use cib_tests::sample_size::one_in;
 use cib_tests::{cases, corpus};
 use serde_json::{Value, json};
 
-use crate::support::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 const DIFFERENT: &[Known] = &[
     Known {
@@ -60,7 +60,7 @@ struct Case {
 }
 
 impl Case {
-    fn run(&self, command: &[&str]) -> RunResult {
+    fn run(&self, command: &[&str]) -> RunOutput {
         let program =
             env::var_os("CIB_OTHER_BUILD").unwrap_or_else(|| env!("CARGO_BIN_EXE_cib-lint").into());
         let mut program = Command::new(program);
@@ -328,7 +328,7 @@ impl Comparison {
     }
 }
 
-fn parse(run: &RunResult) -> Value {
+fn parse(run: &RunOutput) -> Value {
     serde_json::from_str(&run.stdout).unwrap_or_default()
 }
 

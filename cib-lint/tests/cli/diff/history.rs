@@ -1,5 +1,6 @@
 //! `diff` reads the old history with the new configuration, as `status` would.
 
+use cib_tests::text::Assertions as _;
 use serde_json::Value;
 
 use super::{actions, fields};
@@ -32,7 +33,7 @@ fn with_failure(cib: &str, call: u8) -> String {
         r#"<lrm_rsc_op id="app_last_failure_0" operation_key="app_monitor_30000" operation="monitor" call-id="{call}" rc-code="1" op-status="0" interval="30000" last-rc-change="1780300800" transition-key="1:1:0:00000000-0000-4000-8000-000000000001"/>"#
     );
     let last = r#"<lrm_rsc_op id="app_last_0""#;
-    assert!(cib.contains(last));
+    cib.assert_has(last);
     cib.replace(last, &format!("{failure}{last}"))
 }
 

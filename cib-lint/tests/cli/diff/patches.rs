@@ -1,6 +1,8 @@
 //! A harmful patch is withheld, because a pipe applies it before anyone reads the warning.
 
-use crate::support::sandbox::{RunResult, Sandbox};
+use cib_tests::text::Assertions as _;
+
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 const OLD: &str = r#"<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="9" num_updates="0" have-quorum="1">
 <configuration>
@@ -36,12 +38,12 @@ const NO_QUORUM: Edit<'_> = (r#"have-quorum="1""#, r#"have-quorum="0""#);
 
 fn edited(text: &str, edits: &[Edit<'_>]) -> String {
     edits.iter().fold(text.to_owned(), |text, (from, to)| {
-        assert!(text.contains(from), "{from}");
+        text.assert_has(from);
         text.replace(from, to)
     })
 }
 
-fn plan(old: &str, edits: &[Edit<'_>], arguments: &str) -> RunResult {
+fn plan(old: &str, edits: &[Edit<'_>], arguments: &str) -> RunOutput {
     let new = edited(old, edits);
     let sandbox = Sandbox::new(&[("old", old.as_bytes()), ("new", new.as_bytes())]);
     let command = format!("diff old new {arguments}");
@@ -72,10 +74,8 @@ fn assert_withheld(old: &str, edits: &[Edit<'_>], harm: &str) {
     }
     assert_written(old, edits, "--fail-on=never", 0);
     let script = plan(old, edits, "--format=pcs");
-    assert!(
-        script.code == 0 && script.stdout.contains("pcs"),
-        "{script:?}"
-    );
+    assert_eq!(script.code, 0, "{script:?}");
+    script.assert_stdout_has("pcs");
 }
 
 #[test]
@@ -137,12 +137,9 @@ fn other_gates_warn_of_a_side_without_quorum() {
                 .contains("this side of the cluster has no quorum");
             assert_eq!((ran.code, has_warning), (0, warns), "{command}: {ran:?}");
         }
-        assert!(
-            !sandbox
-                .run(&["diff", "old", "old"])
-                .stdout
-                .contains("quorum")
-        );
+        sandbox
+            .run(&["diff", "old", "old"])
+            .assert_stdout_lacks("quorum");
     }
 }
 
@@ -243,11 +240,7 @@ fn writes_patch_that_may_switch_another_machine() {
         r#"<nvpair id="power-map""#,
         r#"<nvpair id="power-ssh" name="ssh_options" value="-J gate"/><nvpair id="power-map""#,
     );
-    assert!(
-        plan(OLD, &[jump], "--format=text")
-            .stdout
-            .contains("may be fenced through another machine")
-    );
+    plan(OLD, &[jump], "--format=text").assert_stdout_has("may be fenced through another machine");
     assert_written(OLD, &[jump], "", 0);
 }
 
@@ -311,16 +304,8 @@ fn explicit_gate_withholds_patch_except_for_change() {
 fn patch_notes_an_outdated_file() {
     let note = "exported at version 0.7";
     let older = (r#" epoch="9""#, r#" epoch="7""#);
-    assert!(
-        plan(OLD, &[RESTART, older], "--format=patch")
-            .stderr
-            .contains(note)
-    );
-    assert!(
-        !plan(OLD, &[RESTART], "--format=patch")
-            .stderr
-            .contains("exported")
-    );
+    plan(OLD, &[RESTART, older], "--format=patch").assert_stderr_has(note);
+    plan(OLD, &[RESTART], "--format=patch").assert_stderr_lacks("exported");
 }
 
 /// The CIB of a node that has just started has no node states, and its old `have-quorum`.

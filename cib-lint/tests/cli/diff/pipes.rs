@@ -1,10 +1,10 @@
 //! Standard input is a runbook if it calls a cluster tool.
 
 use super::{OLD, edited};
-use crate::support::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 /// Returns the results for a text in a file, and on standard input as `path`.
-fn compare(text: &str, path: &str) -> [RunResult; 2] {
+fn compare(text: &str, path: &str) -> [RunOutput; 2] {
     let sandbox = Sandbox::new(&[("old.crm", OLD.as_bytes()), ("change", text.as_bytes())]);
     [
         sandbox.run(&["diff", "old.crm", "change"]),

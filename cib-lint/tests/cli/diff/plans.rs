@@ -1,6 +1,8 @@
 //! Drift, and the plans that end it.
 
-use crate::support::sandbox::{RunResult, Sandbox};
+use cib_tests::text::Assertions as _;
+
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 const OLD: &str = "\
 node 1: n1 attributes lpa_prd_lpt=1700000000 standby=off
@@ -14,7 +16,7 @@ location drbd-fence-by-handler-r0 shop -inf: n2
 property cib-bootstrap-options: cluster-name=prod maintenance-mode=false
 ";
 
-fn diff(edits: &[(&str, &str)], arguments: &str) -> RunResult {
+fn diff(edits: &[(&str, &str)], arguments: &str) -> RunOutput {
     let new = edits
         .iter()
         .fold(OLD.to_owned(), |text, (from, to)| text.replace(from, to));
@@ -45,10 +47,8 @@ fn state_and_defaults_are_no_drift() {
         ),
     ];
     let ran = diff(&edits, "--fail-on change");
-    assert!(
-        ran.code == 0 && ran.stdout.contains("node n1: lpa_prd_lpt"),
-        "{ran:?}"
-    );
+    assert_eq!(ran.code, 0, "{ran:?}");
+    ran.assert_stdout_has("node n1: lpa_prd_lpt");
     assert_eq!(
         diff(&edits, "--format pcs").stdout,
         "#!/bin/sh\n# Nothing to change.\n"
@@ -102,17 +102,11 @@ fn plan_notes_secrets_and_what_it_keeps() {
         &[("Kq81zzp", "\"a b;c\""), ("standby=on ", "")],
         "--format pcs --fail-on change",
     );
-    assert!(
-        ran.code == 1
-            && ran.stdout.contains("password='a b;c'")
-            && !ran.stdout.contains("node attribute"),
-        "{ran:?}"
-    );
-    assert!(
-        ran.stderr.contains("secret `password` of `ipmi`")
-            && ran.stderr.contains("`standby` of the node `n2` stays"),
-        "{ran:?}"
-    );
+    assert_eq!(ran.code, 1, "{ran:?}");
+    ran.assert_stdout_has("password='a b;c'");
+    ran.assert_stdout_lacks("node attribute");
+    ran.assert_stderr_has("secret `password` of `ipmi`");
+    ran.assert_stderr_has("`standby` of the node `n2` stays");
 }
 
 #[test]
@@ -153,8 +147,8 @@ const XML: &str = r#"<cib validate-with="pacemaker-3.9" epoch="1"><configuration
 <acls><acl_role id="r"/><acl_target id="operator" name="anna"><role id="r"/></acl_target></acls>
 </configuration><status/></cib>"#;
 
-fn diff_xml(from: &str, to: &str, arguments: &[&str]) -> RunResult {
-    assert!(XML.contains(from), "{from}");
+fn diff_xml(from: &str, to: &str, arguments: &[&str]) -> RunOutput {
+    XML.assert_has(from);
     let new = XML.replace(from, to);
     let sandbox = Sandbox::new(&[("old.xml", XML.as_bytes()), ("new.xml", new.as_bytes())]);
     sandbox.run(&[&["diff", "old.xml", "new.xml"], arguments].concat())
@@ -213,10 +207,8 @@ fn script_changes_a_shared_definition_or_refuses() {
 #[test]
 fn note_covers_a_secret_outside_of_parameters() {
     let ran = diff_xml("redis:6", "redis:7", &["--format", "patch"]);
-    assert!(
-        ran.stderr.contains("secret `options` of `cache`") && !ran.stderr.contains("Kq81zzp"),
-        "{ran:?}"
-    );
+    ran.assert_stderr_has("secret `options` of `cache`");
+    ran.assert_stderr_lacks("Kq81zzp");
 }
 
 #[test]
@@ -298,8 +290,5 @@ fn changed_corosync_conf_shows_its_values() {
         );
     }
     let ran = sandbox.run(&["diff", "old", "new"]);
-    assert!(
-        ran.stdout.contains(r#"totem.token: "3000" -> "5000""#),
-        "{ran:?}"
-    );
+    ran.assert_stdout_has(r#"totem.token: "3000" -> "5000""#);
 }

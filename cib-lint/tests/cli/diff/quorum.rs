@@ -1,7 +1,7 @@
 //! A runbook that takes quorum away says what stops. `tests/tests/pacemaker/diff/quorum.rs` asks `crm_simulate`.
 
 use super::edited;
-use crate::support::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 const COROSYNC: &str = "totem {\n version: 2\n}\nnodelist {
  node {\n name: pg1\n nodeid: 1\n ring0_addr: 192.0.2.1\n }
@@ -12,7 +12,7 @@ const COROSYNC: &str = "totem {\n version: 2\n}\nnodelist {
 const STOP_TWO: &str = "pcs cluster stop pg2 pg3 --force\n";
 
 /// Applies a script to three nodes with these cluster options.
-fn run(options: &str, script: &str) -> RunResult {
+fn run(options: &str, script: &str) -> RunOutput {
     let old = edited("node 2: pg2", "node 2: pg2\nnode 3: pg3").replace(
         "stonith-enabled=true",
         &format!("stonith-enabled=true {options}"),
@@ -43,7 +43,7 @@ fn services_stop_until_quorum_returns() {
     ] {
         assert!(result.stdout.contains(part), "{part}: {result:?}");
     }
-    assert!(!result.stdout.contains("cleanup start"), "{result:?}");
+    result.assert_stdout_lacks("cleanup start");
 }
 
 #[test]
@@ -51,11 +51,8 @@ fn lasting_loss_is_an_outage() {
     for script in [STOP_TWO, "pcs cluster stop pg2\npcs stonith fence pg3\n"] {
         let result = run("", script);
         assert_eq!(result.code, 1, "{result:?}");
-        assert!(
-            result.stdout.contains("stop vip on pg1 quorum is lost"),
-            "{result:?}"
-        );
-        assert!(result.stdout.contains("as a side effect"), "{result:?}");
+        result.assert_stdout_has("stop vip on pg1 quorum is lost");
+        result.assert_stdout_has("as a side effect");
     }
 }
 
@@ -65,10 +62,8 @@ fn nothing_stops_with_a_majority_or_with_ignore() {
     for (options, script) in [("", in_turn), ("no-quorum-policy=ignore", STOP_TWO)] {
         let result = run(options, script);
         assert_eq!(result.code, 0, "{result:?}");
-        assert!(
-            !result.stdout.contains("quorum") && !result.stdout.contains("vip"),
-            "{result:?}"
-        );
+        result.assert_stdout_lacks("quorum");
+        result.assert_stdout_lacks("vip");
     }
 }
 
@@ -108,9 +103,7 @@ fn unsimulated_reaction_is_described_and_fails() {
         ),
     ] {
         let result = run(options, script);
-        assert!(
-            result.code == 1 && result.stdout.contains(part),
-            "{result:?}"
-        );
+        assert_eq!(result.code, 1, "{result:?}");
+        result.assert_stdout_has(part);
     }
 }

@@ -1,5 +1,7 @@
 //! With a remote node, the failure of a resource can harm another one that no constraint connects it to.
 
+use cib_tests::text::Assertions as _;
+
 use super::{fields, report};
 
 const OLD: &str = r#"node 1: n1
@@ -22,7 +24,7 @@ fn failure_of_an_unchanged_resource_counts_if_it_takes_the_node_down() {
         let old = OLD.replace("ON_FAIL", on_fail);
         let report = report(&old, &format!("{old}{}", bans.concat()));
         let worse = fields(&report["worse"], &["message"]).join("\n");
-        assert!(worse.contains("if far fails"), "{worse}");
+        worse.assert_has("if far fails");
         assert_eq!(worse.contains("other fails"), is_harmful, "{worse}");
     }
 }

@@ -1,5 +1,7 @@
 //! What the diff follows in a runbook, what it lists as not followed, and what it refuses.
 
+use cib_tests::text::Assertions as _;
+
 use super::{OLD, fields, report, run};
 
 const CHANGE: &str = "pcs resource update vip ip=10.0.0.8";
@@ -24,24 +26,12 @@ fn prediction(body: &str) -> [Vec<String>; 3] {
 fn lists_other_programs_also_in_the_last_line() {
     let body = script("df -h\n§\ndrbdadm status\nssh pg1 'df; systemctl reload nginx'");
     let text = run(OLD, &body, &[]).stdout;
-    assert!(
-        text.contains("Not followed:\n  df (lines 2, 5)\n"),
-        "{text}"
-    );
-    assert!(
-        text.ends_with("Not followed: df, drbdadm, systemctl.\n"),
-        "{text}"
-    );
+    text.assert_has("Not followed:\n  df (lines 2, 5)\n");
+    text.assert_ends("Not followed: df, drbdadm, systemctl.\n");
     let markdown = run(OLD, &body, &["--format", "markdown"]).stdout;
-    assert!(
-        markdown.contains("Not followed: df, drbdadm, systemctl.**"),
-        "{markdown}"
-    );
+    markdown.assert_has("Not followed: df, drbdadm, systemctl.**");
     let plan = run(OLD, &body, &["--format", "pcs"]);
-    assert!(
-        plan.stderr.contains("not followed: df, drbdadm, systemctl"),
-        "{plan:?}"
-    );
+    plan.assert_stderr_has("not followed: df, drbdadm, systemctl");
 }
 
 #[test]
@@ -53,10 +43,8 @@ fn strict_fails_until_a_comment_accepts_the_line() {
         "{lenient:?}"
     );
     let strict = run(OLD, &body, &["--strict"]);
-    assert!(
-        strict.code == 2 && strict.stderr.contains("`ip` is not followed"),
-        "{strict:?}"
-    );
+    assert_eq!(strict.code, 2, "{strict:?}");
+    strict.assert_stderr_has("`ip` is not followed");
 
     let allow = "# cib-lint: allow(command-not-checked) only reads";
     let accepted = run(
@@ -64,10 +52,8 @@ fn strict_fails_until_a_comment_accepts_the_line() {
         &script(&format!("pcs status\n{allow}\nip a\n{allow}\n./check.sh")),
         &["--strict"],
     );
-    assert!(
-        accepted.code == 0 && accepted.stdout.contains("check.sh (line 6; accepted)"),
-        "{accepted:?}"
-    );
+    assert_eq!(accepted.code, 0, "{accepted:?}");
+    accepted.assert_stdout_has("check.sh (line 6; accepted)");
     for body in [
         format!("{allow}\nip a\n./check.sh"),
         "# cib-lint: allow(command-not-checked)\n./check.sh".to_owned(),

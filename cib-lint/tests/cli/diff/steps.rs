@@ -1,7 +1,9 @@
 //! Scripts whose steps differ from their result, and folders with related files.
 
+use cib_tests::text::Assertions as _;
+
 use super::{OLD, actions, edited, fields, report, run};
-use crate::support::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 const TWO_NODE: &str = "totem {\n version: 2\n cluster_name: c\n}\nquorum {\n provider: corosync_votequorum\n two_node: 1\n}\n\
     nodelist {\n node {\n name: pg1\n nodeid: 1\n ring0_addr: 10.0.1.1\n }\n node {\n name: pg2\n nodeid: 2\n ring0_addr: 10.0.1.2\n }\n}\n";
@@ -62,10 +64,7 @@ fn advises_one_step_if_it_avoids_restarts() {
     let script = "pcs resource update vip ip=10.0.0.8\npcs resource update vip cidr_netmask=24\n";
     assert_eq!(steps(OLD, script), ["1 restart vip", "2 restart vip"]);
     let text = run(OLD, script, &[]).stdout;
-    assert!(
-        text.contains("applied in one step, the same changes cause 1 disruptive"),
-        "{text}"
-    );
+    text.assert_has("applied in one step, the same changes cause 1 disruptive");
 }
 
 #[test]
@@ -138,12 +137,10 @@ fn cleanup_lifts_the_ban_of_a_failure() {
 fn too_many_steps_are_not_known() {
     let script = "pcs node standby pg1\npcs node unstandby pg1\n".repeat(51);
     let report = report(OLD, &script);
-    assert!(
-        report["reason"]
-            .as_str()
-            .unwrap()
-            .contains("more than 100 times")
-    );
+    report["reason"]
+        .as_str()
+        .unwrap()
+        .assert_has("more than 100 times");
 }
 
 #[test]
@@ -237,7 +234,7 @@ fn stopping_and_starting_nodes_counts_the_votes() {
             problem == Some(LOST),
             "{result:?}"
         );
-        assert!(!result.stdout.contains("alone has quorum"), "{result:?}");
+        result.assert_stdout_lacks("alone has quorum");
         if let Some(problem) = problem {
             assert!(
                 result.code != 0 && result.stdout.contains(problem),
@@ -248,7 +245,7 @@ fn stopping_and_starting_nodes_counts_the_votes() {
 }
 
 /// Compares a running cluster of two nodes with a script.
-fn diff_of_healthy(name: &str, script: &str) -> RunResult {
+fn diff_of_healthy(name: &str, script: &str) -> RunOutput {
     let cib = include_bytes!("../../status/healthy.xml");
     Sandbox::new(&[("cib.xml", cib), (name, script.as_bytes())]).run(&["diff", "cib.xml", name])
 }
@@ -267,25 +264,19 @@ fn assumed_two_node_is_stated() {
 #[test]
 fn extension_marks_a_script_without_cluster_commands() {
     let script = diff_of_healthy("change.sh", "ssh pg1 reboot\n");
-    assert!(
-        script.code == 2 && script.stderr.contains("may stop a node"),
-        "{script:?}"
-    );
+    assert_eq!(script.code, 2, "{script:?}");
+    script.assert_stderr_has("may stop a node");
     let text = diff_of_healthy("notes.txt", "ssh pg1 reboot\n");
-    assert!(
-        text.code == 2 && text.stderr.contains("is not a file that"),
-        "{text:?}"
-    );
+    assert_eq!(text.code, 2, "{text:?}");
+    text.assert_stderr_has("is not a file that");
 }
 
 #[test]
 fn misspelled_node_gets_a_suggestion_instead_of_an_allow_comment() {
     let result = diff_of_healthy("change.sh", "pcs node standby pg22\n");
-    assert!(
-        result.code == 2 && result.stderr.contains("did you mean `pg2`?"),
-        "{result:?}"
-    );
-    assert!(!result.stderr.contains("allow("), "{result:?}");
+    assert_eq!(result.code, 2, "{result:?}");
+    result.assert_stderr_has("did you mean `pg2`?");
+    result.assert_stderr_lacks("allow(");
 }
 
 /// Returns the headings of the steps in the text report.
@@ -327,10 +318,7 @@ fn each_step_has_its_command() {
         assert_eq!(headings(script), expected, "{script}");
     }
     let markdown = run(OLD, "pcs resource restart vip\n", &["--format=markdown"]).stdout;
-    assert!(
-        markdown.contains("(line 1: pcs resource restart vip)"),
-        "{markdown}"
-    );
+    markdown.assert_has("(line 1: pcs resource restart vip)");
 }
 
 #[test]
@@ -341,10 +329,7 @@ fn fencing_is_listed_under_its_own_command() {
         &[],
     )
     .stdout;
-    assert!(
-        text.contains("Line 2: pcs stonith fence pg2\n  fence    pg2"),
-        "{text}"
-    );
+    text.assert_has("Line 2: pcs stonith fence pg2\n  fence    pg2");
 }
 
 #[test]

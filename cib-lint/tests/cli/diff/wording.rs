@@ -1,5 +1,7 @@
 //! The text says each fact once, and no shorter sentence is used where it would be false.
 
+use cib_tests::text::Assertions as _;
+
 use super::{OLD, edited, fields, report, run};
 
 const BAN: &str = "location cli-ban-db-on-pg1 db -inf: pg1\n";
@@ -20,7 +22,7 @@ fn text(old: &str, new: &str) -> String {
 #[track_caller]
 fn assert_has(text: &str, parts: &[&str]) {
     for part in parts {
-        assert!(text.contains(part), "{part}\n{text}");
+        text.assert_has(part);
     }
 }
 
@@ -39,7 +41,7 @@ fn banned_group_has_one_line_for_each_fact() {
         ],
     );
     assert_eq!(text.matches("cannot fail over").count(), 1, "{text}");
-    assert!(!text.contains("# moves"), "{text}");
+    text.assert_lacks("# moves");
 }
 
 #[test]
@@ -86,10 +88,8 @@ fn failure_without_restart_is_not_called_a_lost_failover() {
     let new = grouped().replace(monitor, &format!("{monitor} on-fail=stop"));
     let text = text(&grouped(), &new);
     assert_has(&text, &["if postgres fails, it stays down"]);
-    assert!(
-        !text.contains("restart") && !text.contains("failing over"),
-        "{text}"
-    );
+    text.assert_lacks("restart");
+    text.assert_lacks("failing over");
 }
 
 #[test]
@@ -139,10 +139,8 @@ fn resource_in_maintenance_may_already_run() {
         );
     }
     let text = text(&with("target-role=Stopped"), OLD);
-    assert!(
-        text.contains("start vip") && !text.contains("already"),
-        "{text}"
-    );
+    text.assert_has("start vip");
+    text.assert_lacks("already");
 }
 
 #[test]

@@ -3,6 +3,8 @@
 use std::fs;
 use std::process::Output;
 
+use cib_tests::text::Assertions as _;
+
 use super::{EXAMPLE, cluster, one_line, run, run_drill_on, stderr, stdout};
 
 const KNOWN_OUTAGES: &str =
@@ -26,8 +28,8 @@ fn outage_fails_only_on_request() {
     assert_eq!(run(&[EXAMPLE]).status.code(), Some(0));
     let output = run(&["--fail-on", "outage", EXAMPLE]);
     assert_eq!(output.status.code(), Some(1));
-    assert!(stderr(&output).contains("web1 fails: report stays down"));
-    assert!(!stderr(&output).contains("keeps failing"));
+    stderr(&output).assert_has("web1 fails: report stays down");
+    stderr(&output).assert_lacks("keeps failing");
 }
 
 #[test]
@@ -54,7 +56,7 @@ fn known_case_covers_only_its_event_and_subject() {
 fn known_case_needs_a_reason() {
     let output = run_with_settings(&KNOWN_OUTAGES.replace("it can wait", " "), "outage");
     assert_eq!(output.status.code(), Some(2));
-    assert!(stderr(&output).contains("cib-lint.toml:4:10: add the reason"));
+    stderr(&output).assert_has("cib-lint.toml:4:10: add the reason");
 }
 
 #[test]
@@ -63,7 +65,7 @@ fn unknown_result_does_not_pass() {
     let text = cluster(r#"<primitive id="a" class="systemd" type="a"/>"#, rule);
     let output = run_drill_on(&text, &["--fail-on", "outage"]);
     assert_eq!(output.status.code(), Some(2));
-    assert!(stderr(&output).contains("start: not known, because"));
+    stderr(&output).assert_has("start: not known, because");
 }
 
 #[test]
@@ -79,17 +81,15 @@ fn clone_that_is_never_promoted_is_an_outage() {
         &["--fail-on", "outage"],
     );
     assert_eq!(output.status.code(), Some(1));
-    assert!(stdout(&output).contains("a IS NOT PROMOTED"));
+    stdout(&output).assert_has("a IS NOT PROMOTED");
 }
 
 #[test]
 fn event_selects_a_variant_of_a_failure() {
     let row = |event| one_line(&stdout(&run(&["--event", event, EXAMPLE])));
-    assert!(
-        row("shop keeps failing")
-            .starts_with("shop keeps failing shop restarts it restarts on the same node forever")
-    );
-    assert!(row("report fails to start once").contains("it needs a manual cleanup"));
+    row("shop keeps failing")
+        .assert_starts("shop keeps failing shop restarts it restarts on the same node forever");
+    row("report fails to start once").assert_has("it needs a manual cleanup");
     assert_eq!(
         run(&["--event", "web1 keeps failing", EXAMPLE])
             .status

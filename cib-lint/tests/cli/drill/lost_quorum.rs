@@ -1,5 +1,7 @@
 //! The drill of a failure after which the remaining nodes have no quorum.
 
+use cib_tests::text::Assertions as _;
+
 use crate::support::sandbox::Sandbox;
 
 /// Drills two nodes, of which only `n1` may run `vip`.
@@ -27,15 +29,15 @@ fn drill(two_node: u8, options: &[&str]) -> String {
 fn blames_quorum_whichever_node_fails() {
     for event in ["n1 fails", "n2 fails"] {
         let text = drill(0, &["--event", event]);
-        assert!(text.contains("vip STAYS DOWN"), "{text}");
-        assert!(text.contains("because quorum is lost"), "{text}");
+        text.assert_has("vip STAYS DOWN");
+        text.assert_has("because quorum is lost");
     }
 }
 
 #[test]
 fn blames_the_ban_if_quorum_remains() {
     let text = drill(1, &["--event", "n1 fails"]);
-    assert!(text.contains("because of `pin`"), "{text}");
+    text.assert_has("because of `pin`");
 }
 
 #[test]
@@ -56,10 +58,8 @@ fn offline_node_can_only_return() {
     let text = Sandbox::new(&[])
         .feed(&["drill", "-"], cib.as_bytes())
         .stdout;
-    assert!(
-        text.contains("n2 returns") && !text.contains("n2 fails"),
-        "{text}"
-    );
+    text.assert_has("n2 returns");
+    text.assert_lacks("n2 fails");
 }
 
 /// Runs a command without `corosync.conf` on a cluster with this number of nodes, of which the last few are offline.
@@ -100,10 +100,7 @@ fn three_or_more_nodes_have_one_vote_each() {
     ] {
         let drill = without_votes("drill", cluster, "");
         assert_eq!(drill.contains("Result: an outage"), loses_quorum, "{drill}");
-        assert!(
-            drill.contains("Assumes that each node has one vote"),
-            "{drill}"
-        );
+        drill.assert_has("Assumes that each node has one vote");
 
         let status = without_votes("status", cluster, "");
         assert_eq!(
@@ -111,10 +108,7 @@ fn three_or_more_nodes_have_one_vote_each() {
             loses_quorum,
             "{status}"
         );
-        assert!(
-            status.contains("assumed: each node has one vote"),
-            "{status}"
-        );
+        status.assert_has("assumed: each node has one vote");
     }
 }
 
@@ -128,10 +122,8 @@ fn votes_are_not_assumed_against_the_evidence() {
     ] {
         for command in ["drill", "status"] {
             let text = without_votes(command, cluster, options);
-            assert!(
-                !text.contains("one vote") && !text.contains("loses quorum"),
-                "{text}"
-            );
+            text.assert_lacks("one vote");
+            text.assert_lacks("loses quorum");
         }
     }
 }

@@ -1,15 +1,20 @@
 //! A failback by live migration interrupts nothing. `crm_simulate` 2.1.5 gives the same kind of move for each cluster.
 
+use cib_tests::text::Assertions as _;
+use cib_tests::xml::PrimitiveXml;
+
 use super::{cluster, one_line, run_drill_on, stdout};
 
 const PREFERENCE: &str = r#"<rsc_location id="vm-prefers-n1" rsc="vm" node="n1" score="1000"/>"#;
 
 fn vm(agent: &str, allow_migrate: bool) -> String {
-    format!(
-        r#"<primitive id="vm" class="ocf" provider="heartbeat" type="{agent}"><meta_attributes id="vm-meta">
-<nvpair id="vm-migrate" name="allow-migrate" value="{allow_migrate}"/>
-<nvpair id="vm-sticky" name="resource-stickiness" value="100"/></meta_attributes></primitive>"#
-    )
+    let meta = [
+        ("allow-migrate", &*allow_migrate.to_string()),
+        ("resource-stickiness", "100"),
+    ];
+    PrimitiveXml::new("vm", &format!("ocf:heartbeat:{agent}"))
+        .meta(&meta)
+        .to_string()
 }
 
 /// Returns a cluster in which `vm` runs with `other`, and `first` starts before `then`.
@@ -32,7 +37,7 @@ fn failback(cib: &str) -> (Option<i32>, String) {
 fn live_migration_is_no_harm() {
     let (code, text) = failback(&cluster(&vm("VirtualDomain", true), PREFERENCE));
     assert_eq!(code, Some(0), "{text}");
-    assert!(text.contains("vm migrates live to n1"), "{text}");
+    text.assert_has("vm migrates live to n1");
 }
 
 #[test]
@@ -46,7 +51,7 @@ fn move_with_a_stop_is_harm() {
     ] {
         let (code, text) = failback(&cib);
         assert_eq!(code, Some(1), "{text}");
-        assert!(text.contains("this failback interrupts vm"), "{text}");
+        text.assert_has("this failback interrupts vm");
     }
 }
 
@@ -54,8 +59,8 @@ fn move_with_a_stop_is_harm() {
 fn dependent_that_restarts_is_harm() {
     let (code, text) = failback(&with_other("vm", "other"));
     assert_eq!(code, Some(1), "{text}");
-    assert!(text.contains("vm migrates live to n1"), "{text}");
-    assert!(text.contains("interrupts other again"), "{text}");
+    text.assert_has("vm migrates live to n1");
+    text.assert_has("interrupts other again");
 }
 
 #[test]
@@ -65,9 +70,9 @@ fn lint_and_diff_still_report_the_failback() {
     let sandbox = crate::support::sandbox::Sandbox::new(&files);
 
     let lint = sandbox.run(&["--select", "stickiness-outweighed", "new.xml"]);
-    assert!(lint.stdout.contains("moves back"), "{}", lint.stdout);
+    lint.assert_stdout_has("moves back");
     let diff = sandbox.run(&["diff", "old.xml", "new.xml"]);
-    assert!(diff.stdout.contains("moves back"), "{}", diff.stdout);
+    diff.assert_stdout_has("moves back");
 }
 
 #[test]
@@ -80,5 +85,5 @@ fn failure_of_its_storage_promises_no_migration() {
     );
     let cib = cluster(&(vm("VirtualDomain", true) + disk), &constraints);
     let text = stdout(&run_drill_on(&cib, &["--event", "disk fails on n1"]));
-    assert!(text.contains("vm moves to n2"), "{text}");
+    text.assert_has("vm moves to n2");
 }

@@ -2,13 +2,13 @@
 
 use super::one_line;
 use crate::support::running_cib::running;
-use crate::support::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 const APP: &str = "primitive app systemd:app op monitor interval=30s\n";
 const PROMOTABLE: &str = "primitive db ocf:pacemaker:Stateful op monitor interval=10s role=Promoted op monitor interval=20s role=Unpromoted
 clone copies db meta promotable=true\n";
 
-fn drill(cib: &str, arguments: &[&str]) -> RunResult {
+fn drill(cib: &str, arguments: &[&str]) -> RunOutput {
     Sandbox::new(&[("cib.xml", cib.as_bytes())])
         .run(&[&["drill"], arguments, &["cib.xml"]].concat())
 }
@@ -47,18 +47,14 @@ fn pending_actions_respect_the_verdicts() {
 fn running_instance_gets_no_assumed_score() {
     let unscored = running(PROMOTABLE, &[("n1", "sbd db"), ("n2", "db")]);
     let ran = drill(&unscored, &["--fail-on=outage"]);
-    assert!(
-        ran.code == 1 && ran.stderr.contains("now: db is not promoted"),
-        "{ran:?}"
-    );
+    assert_eq!(ran.code, 1, "{ran:?}");
+    ran.assert_stderr_has("now: db is not promoted");
     assert_eq!(drill(&unscored, &["--event=now"]).code, 1);
 
     let unstarted = running(PROMOTABLE, &[("n1", "sbd"), ("n2", "")]);
     let ran = drill(&unstarted, &["--event=now"]);
-    assert!(
-        ran.code == 0 && ran.stdout.contains("db (promoted)"),
-        "{ran:?}"
-    );
+    assert_eq!(ran.code, 0, "{ran:?}");
+    ran.assert_stdout_has("db (promoted)");
 }
 
 #[test]
@@ -87,10 +83,8 @@ fn blocked_service_is_down_once_it_has_failed() {
     );
     assert_eq!(drill(&frozen, &["--event=now"]).code, 0);
     let ran = drill(&frozen, &["--event=app fails"]);
-    assert!(
-        ran.code == 1 && ran.stdout.contains("app STAYS DOWN"),
-        "{ran:?}"
-    );
+    assert_eq!(ran.code, 1, "{ran:?}");
+    ran.assert_stdout_has("app STAYS DOWN");
 
     let blocks = running(
         &APP.replace("30s", "30s op start interval=0 on-fail=block"),
@@ -100,10 +94,8 @@ fn blocked_service_is_down_once_it_has_failed() {
     let start = r#"operation_key="app_start_0" operation="start" call-id="2" rc-code="#;
     let failed = blocks.replace(&format!("{start}\"0\""), &format!("{start}\"1\""));
     let ran = drill(&failed, &["--event=now"]);
-    assert!(
-        ran.code == 1 && ran.stdout.contains("an outage of app"),
-        "{ran:?}"
-    );
+    assert_eq!(ran.code, 1, "{ran:?}");
+    ran.assert_stdout_has("an outage of app");
 }
 
 #[test]

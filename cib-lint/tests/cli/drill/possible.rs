@@ -1,5 +1,6 @@
 //! Events whose result depends on promotion scores.
 
+use cib_tests::text::Assertions as _;
 use serde_json::{Value, json};
 
 use super::{cluster, run, run_drill_on, stdout};
@@ -65,11 +66,8 @@ fn service_stopped_in_every_result_exits_1() {
 fn table_and_why_use_default_drbd_scores() {
     let file = "tests/fixtures/healthy/postgresql-drbd.xml";
     let explanation = stdout(&run(&["--event", "fs_pg fails", file]));
-    assert!(
-        explanation.contains("fs_pg, ip_pg and pg move to birch"),
-        "{explanation}"
-    );
-    assert!(explanation.contains("fs_pg runs on birch"), "{explanation}");
+    explanation.assert_has("fs_pg, ip_pg and pg move to birch");
+    explanation.assert_has("fs_pg runs on birch");
     assert!(
         !explanation.to_lowercase().contains("nowhere"),
         "{explanation}"

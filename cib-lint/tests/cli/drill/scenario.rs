@@ -1,5 +1,7 @@
 //! Checks that the drill names its scenario and makes no claims that it cannot support.
 
+use cib_tests::text::Assertions as _;
+
 use super::{cluster, run_drill_on, stdout};
 
 const MONITOR: &str = r#"<operations><op id="m" name="monitor" interval="10s"/></operations>"#;
@@ -37,15 +39,11 @@ fn with_running_status(cib: &str) -> String {
 fn why_uses_current_state_if_status_exists() {
     let cib = cluster(&service("resource-stickiness=100"), "");
     let cold = stdout(&run_drill_on(&cib, &["--why", "a"]));
-    assert!(
-        cold.starts_with("After a cold start") && cold.contains("a runs on n1"),
-        "{cold}"
-    );
+    cold.assert_starts("After a cold start");
+    cold.assert_has("a runs on n1");
     let now = stdout(&run_drill_on(&with_running_status(&cib), &["--why", "a"]));
-    assert!(
-        now.starts_with("Now, ") && now.contains("a runs on n2"),
-        "{now}"
-    );
+    now.assert_starts("Now, ");
+    now.assert_has("a runs on n2");
 }
 
 #[test]
@@ -56,11 +54,9 @@ fn unmanaged_resource_is_not_restarted() {
     ] {
         let cib = with_running_status(&cluster(&service(meta), ""));
         let table = stdout(&run_drill_on(&cib, &[]));
-        assert!(
-            table.contains(words) && !table.contains("retried only on its node"),
-            "{table}"
-        );
-        assert!(!stdout(&run_drill_on(&cib, &["--format", "json"])).contains("restarts"));
+        table.assert_has(words);
+        table.assert_lacks("retried only on its node");
+        stdout(&run_drill_on(&cib, &["--format", "json"])).assert_lacks("restarts");
     }
 }
 
@@ -75,18 +71,10 @@ fn cluster_that_never_settles_is_not_an_outage() {
     let cib = with_running_status(&cluster(&(service("") + clone), constraints));
     let output = run_drill_on(&cib, &[]);
     let table = stdout(&output);
-    assert!(
-        table.contains("pending actions\n  not known, because the cluster never settles"),
-        "{table}"
-    );
-    assert!(
-        table.contains("Result: the cluster never settles"),
-        "{table}"
-    );
-    assert!(
-        table.contains("`db`") && !table.contains("DOWN  g"),
-        "{table}"
-    );
+    table.assert_has("pending actions\n  not known, because the cluster never settles");
+    table.assert_has("Result: the cluster never settles");
+    table.assert_has("`db`");
+    table.assert_lacks("DOWN  g");
     assert_eq!(output.status.code(), Some(0));
 }
 
@@ -96,25 +84,19 @@ fn reports_address_that_ends_up_apart() {
 <primitive id="web" class="systemd" type="nginx"/>"#;
     let apart = cluster(resources, "");
     let table = stdout(&run_drill_on(&apart, &[]));
-    assert!(
-        table.contains("vip RUNS ON ANOTHER NODE than web"),
-        "{table}"
-    );
+    table.assert_has("vip RUNS ON ANOTHER NODE than web");
     let json = stdout(&run_drill_on(&apart, &["--format", "json"]));
-    assert!(json.contains(r#""needs": "web""#), "{json}");
+    json.assert_has(r#""needs": "web""#);
     let colocation = r#"<rsc_colocation id="c" rsc="vip" with-rsc="web" score="INFINITY"/>"#;
     let together = stdout(&run_drill_on(&cluster(resources, colocation), &[]));
-    assert!(!together.contains("ON ANOTHER NODE"), "{together}");
+    together.assert_lacks("ON ANOTHER NODE");
 }
 
 #[test]
 fn names_service_that_has_only_one_node() {
     let ban = r#"<rsc_location id="l" rsc="a" node="n2" score="-INFINITY"/>"#;
     let table = stdout(&run_drill_on(&cluster(&service(""), ban), &[]));
-    assert!(
-        table.contains("Allowed on only one node: g (n1)."),
-        "{table}"
-    );
+    table.assert_has("Allowed on only one node: g (n1).");
 }
 
 #[test]
@@ -127,12 +109,10 @@ fn cluster_in_maintenance_fences_no_node() {
         stdout(&run_drill_on(&cib, &["--event", "n2 fails"]))
     };
     let managed = table(r#"name="maintenance-mode" value="false""#);
-    assert!(managed.contains("kill fences n2"), "{managed}");
+    managed.assert_has("kill fences n2");
     let unmanaged = table(r#"name="maintenance-mode" value="true""#);
-    assert!(
-        unmanaged.contains("n2 is NOT FENCED") && !unmanaged.contains("fences"),
-        "{unmanaged}"
-    );
+    unmanaged.assert_has("n2 is NOT FENCED");
+    unmanaged.assert_lacks("fences");
 }
 
 #[test]

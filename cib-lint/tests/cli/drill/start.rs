@@ -1,5 +1,7 @@
 //! Explanations for a service that does not start.
 
+use cib_tests::text::Assertions as _;
+
 use super::{cluster, run_drill_on, stdout};
 
 const SERVICE: &str = r#"<primitive id="api" class="ocf" provider="pacemaker" type="Dummy"/>"#;
@@ -23,7 +25,7 @@ fn names_attribute_missing_on_all_nodes() {
     let why = "it may run only on nodes that match `l` (resource-discovery=exclusive), and no node has the attribute `role`";
     for args in [&[][..], &["--event", "start"], &["--why", "api"]] {
         let explanation = normalized_output(&text, args);
-        assert!(explanation.contains(why), "{explanation}");
+        explanation.assert_has(why);
     }
 }
 
@@ -32,9 +34,6 @@ fn refers_to_why_if_reasons_differ_by_node() {
     let ban =
         |at| format!(r#"<rsc_location id="l{at}" rsc="api" node="n{at}" score="-INFINITY"/>"#);
     let explanation = normalized_output(&cluster(SERVICE, &(ban(1) + &ban(2))), &[]);
-    assert!(
-        explanation.contains("`cib-lint drill --why api` shows why it does not start"),
-        "{explanation}"
-    );
-    assert!(!normalized_output(&cluster(SERVICE, &ban(1)), &[]).contains("does not start"));
+    explanation.assert_has("`cib-lint drill --why api` shows why it does not start");
+    normalized_output(&cluster(SERVICE, &ban(1)), &[]).assert_lacks("does not start");
 }

@@ -1,5 +1,7 @@
 //! The names of the core checks, and the words of an administrator, can be looked up and selected.
 
+use cib_tests::text::Assertions as _;
+
 use crate::support::sandbox::Sandbox;
 use crate::support::small_cluster::{files, with_bmcs};
 
@@ -12,10 +14,8 @@ fn explains_each_core_check() {
         ("quorum", "two-node-missing"),
     ] {
         let page = Sandbox::new(&[]).run(&["explain", check]).stdout;
-        assert!(
-            page.starts_with(&format!("core check {check}\nPasses if")) && page.contains(rule),
-            "{page}"
-        );
+        page.assert_starts(&format!("core check {check}\nPasses if"));
+        page.assert_has(rule);
     }
 }
 
@@ -102,9 +102,9 @@ fn stonith_finds_all_fencing_rules() {
             .stdout
     };
     let (found, fencing) = (list("stonith"), list("--area=fencing,fencing-topology"));
-    assert!(fencing.contains(r#""id": "fence-race""#), "{fencing}");
+    fencing.assert_has(r#""id": "fence-race""#);
     for id in fencing.lines().filter(|line| line.contains(r#""id": "#)) {
-        assert!(found.contains(id), "{id}");
+        found.assert_has(id);
     }
-    assert!(!found.contains(r#""id": "duplicate-id""#));
+    found.assert_lacks(r#""id": "duplicate-id""#);
 }

@@ -2,6 +2,7 @@
 
 use cib_lint::Config;
 use cib_tests::run::Invocation;
+use cib_tests::text::Assertions as _;
 
 use crate::support::sandbox::Sandbox;
 
@@ -40,10 +41,7 @@ fn corosync_page_has_only_its_own_safety_step() {
         let page = Sandbox::new(&[]).run(&["explain", rule]).stdout;
         let page = page.split_whitespace().collect::<Vec<_>>().join(" ");
         assert_eq!(page.contains("the whole cluster"), needs_stop, "{page}");
-        assert!(
-            page.contains("docs/reference/changing-settings.md"),
-            "{page}"
-        );
+        page.assert_has("docs/reference/changing-settings.md");
     }
 }
 

@@ -5,6 +5,7 @@ use std::io::Write as _;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
+use cib_tests::text::Assertions as _;
 use tempfile::TempDir;
 
 use crate::fencing::{check, cib, libvirt, report};
@@ -76,7 +77,7 @@ fn node_without_devices_takes_one_line() {
     let (_, stdout, _) = run_on_cib(&cib(&["n1", "n2"], "", ""), &["fencing", "cib.xml"]);
     for node in ["n1", "n2"] {
         let line = format!("{node}    CANNOT BE FENCED  no fence device can fence it\n");
-        assert!(stdout.contains(&line), "{stdout}");
+        stdout.assert_has(&line);
     }
 }
 
@@ -87,17 +88,14 @@ fn both_partitions_fence_if_quorum_is_ignored() {
         .concat();
     let asks = cib(&["n1", "n2", "n3"], &devices, "");
     let (_, stdout, _) = run_on_cib(&asks, &["fencing", "cib.xml"]);
-    assert!(!stdout.contains("In a split"), "{stdout}");
+    stdout.assert_lacks("In a split");
     let ignores = asks.replace(
         "</cluster_property_set>",
         r#"<nvpair id="nqp" name="no-quorum-policy" value="ignore"/></cluster_property_set>"#,
     );
     let (_, stdout, _) = run_on_cib(&ignores, &["fencing", "cib.xml"]);
-    assert!(
-        stdout.contains(
-            "In a split into 1 and 2, n1 and the partition with n2 and n3 fence each other"
-        ),
-        "{stdout}"
+    stdout.assert_has(
+        "In a split into 1 and 2, n1 and the partition with n2 and n3 fence each other",
     );
 }
 
@@ -108,7 +106,7 @@ fn node_cannot_fence_itself() {
     let devices = libvirt("f1", "n1", "hv1") + &libvirt("f2", "n2", "hv2");
     let (code, stdout, _) = run_on_cib(&cib(&["n1", "n2"], &devices, ban), &["fencing", "cib.xml"]);
     assert_eq!(code, 1);
-    assert!(stdout.contains("only the node itself can run"), "{stdout}");
+    stdout.assert_has("only the node itself can run");
 }
 
 #[test]
@@ -171,17 +169,14 @@ fn no_op_level_fails_and_hides_next_level() {
     };
     let (code, shown_text, works) = shown("off", "monitor");
     assert_eq!((code, &works[..]), (1, &[Some(true), Some(false)][..]));
-    assert!(
-        shown_text.contains(
-            "CANNOT BE FENCED because a fence device's action does not keep its target off"
-        ),
-        "{shown_text}"
+    shown_text.assert_has(
+        "CANNOT BE FENCED because a fence device's action does not keep its target off",
     );
 
     let (code, shown_text, works) = shown("monitor", "off");
     assert_eq!((code, &works[..]), (1, &[Some(false), Some(true)][..]));
     let why = "CANNOT BE FENCED level 1 reports success without stopping the node: level 2 is never tried";
-    assert!(shown_text.contains(why), "{shown_text}");
+    shown_text.assert_has(why);
 }
 
 #[test]
@@ -189,10 +184,7 @@ fn unknown_agent_is_not_a_gap() {
     let device = crate::fencing::device("f1", "fence_of_mine", &[]);
     let (code, stdout, _) = run_on_cib(&cib(&["n1", "n2"], &device, ""), &["fencing", "cib.xml"]);
     assert_eq!(code, 0);
-    assert!(
-        stdout.contains("the fencing of 2 nodes is unknown"),
-        "{stdout}"
-    );
+    stdout.assert_has("the fencing of 2 nodes is unknown");
 }
 
 #[test]
@@ -233,7 +225,7 @@ fn reads_stdin_and_prefers_subcommand_over_file() {
     fs::write(folder.path().join("fencing"), "<resources/>").unwrap();
     let (code, stdout, _) = run(folder.path(), &["fencing", "-"], &fully_fenced_cib());
     assert_eq!(code, 0);
-    assert!(stdout.contains("2 of 2 nodes can be fenced"), "{stdout}");
+    stdout.assert_has("2 of 2 nodes can be fenced");
     let (code, ..) = run(folder.path(), &["./fencing"], "");
     assert_eq!(code, 0, "it is linted");
 }
@@ -244,7 +236,7 @@ fn color_adds_no_information() {
     let plain = run_on_cib(&gap, &["fencing", "cib.xml"]).1;
     let coloured = run_on_cib(&gap, &["fencing", "--color", "always", "cib.xml"]).1;
     assert!(!plain.contains('\u{1b}'));
-    assert!(coloured.contains("\u{1b}[1m\u{1b}[97m\u{1b}[41mCANNOT BE FENCED\u{1b}[0m"));
+    coloured.assert_has("\u{1b}[1m\u{1b}[97m\u{1b}[41mCANNOT BE FENCED\u{1b}[0m");
     let mut stripped = String::new();
     for part in coloured.split('\u{1b}') {
         let behind = part.split_once('m').filter(|_| part.starts_with('['));
@@ -313,24 +305,18 @@ fn sbd_without_host_list_fences_conditionally() {
     let (code, stdout, _) = run_on_cib(&cib(&["n1", "n2"], &sbd, ""), &["fencing", "cib.xml"]);
     assert_eq!(code, 0);
     assert_eq!(stdout.matches("if it runs SBD").count(), 1, "{stdout}");
-    assert!(stdout.contains("\nn1    sbd "), "{stdout}");
-    assert!(stdout.contains("a random delay decides"), "{stdout}");
-    assert!(
-        stdout.ends_with("2 of 2 nodes can be fenced, each only if it runs SBD and has a slot on the disk of sbd\n"),
-        "{stdout}"
+    stdout.assert_has("\nn1    sbd ");
+    stdout.assert_has("a random delay decides");
+    stdout.assert_ends(
+        "2 of 2 nodes can be fenced, each only if it runs SBD and has a slot on the disk of sbd\n",
     );
     // Another device makes the condition unnecessary.
     let both = cib(&["n1", "n2"], &(sbd + &libvirt("f1", "n1", "hv1")), "");
-    assert!(
-        report(&both)
-            .summary()
-            .ends_with("1 of them only if it runs SBD and has a slot on the disk of sbd")
-    );
+    report(&both)
+        .summary()
+        .assert_ends("1 of them only if it runs SBD and has a slot on the disk of sbd");
     let (_, stdout, _) = run_on_cib(&both, &["fencing", "cib.xml"]);
-    assert!(
-        stdout.contains("\nn2 can be fenced only if it runs SBD"),
-        "{stdout}"
-    );
+    stdout.assert_has("\nn2 can be fenced only if it runs SBD");
 }
 
 #[test]
@@ -341,23 +327,15 @@ fn disabled_fencing_is_skipped_and_said_once() {
     );
     let (_, stdout, _) = run_on_cib(&text, &["fencing", "cib.xml"]);
     assert_eq!(stdout.matches("is disabled").count(), 1, "{stdout}");
-    assert!(stdout.contains("skipped  fence the node"), "{stdout}");
-    assert!(
-        !stdout.contains("NODE") && !stdout.contains("Longest"),
-        "{stdout}"
-    );
-    assert!(
-        stdout.ends_with("2 of 2 nodes CANNOT BE FENCED (n1 and n2)\n"),
-        "{stdout}"
-    );
+    stdout.assert_has("skipped  fence the node");
+    stdout.assert_lacks("NODE");
+    stdout.assert_lacks("Longest");
+    stdout.assert_ends("2 of 2 nodes CANNOT BE FENCED (n1 and n2)\n");
 
     // Without a device, fencing is not skipped: it never ends.
     let (_, stdout, _) = run_on_cib(&text.replace("false", "true"), &["fencing", "cib.xml"]);
-    assert!(stdout.contains("unknown  fence the node"), "{stdout}");
-    assert!(
-        stdout.contains("NODE  STATUS            REASON\nn1    CANNOT BE FENCED  no fence"),
-        "{stdout}"
-    );
+    stdout.assert_has("unknown  fence the node");
+    stdout.assert_has("NODE  STATUS            REASON\nn1    CANNOT BE FENCED  no fence");
 }
 
 #[test]
@@ -394,10 +372,7 @@ fn narrow_table_keeps_names_whole() {
         ["mon-conteneur", "fence-mon-conteneur", "mon-conteneur-2"],
         "{table}"
     );
-    assert!(
-        table.contains("weak point: all fencing depends on 192.168.122.1"),
-        "{table}"
-    );
+    table.assert_has("weak point: all fencing depends on 192.168.122.1");
     assert!(
         table.lines().all(|line| line.chars().count() <= 80),
         "{table}"
@@ -423,9 +398,7 @@ fn kdump_level_is_not_a_fallback() {
             .iter()
             .any(|it| it.kind == "only-onboard")
     );
-    assert!(
-        run_on_cib(&text, &["cib.xml"])
-            .1
-            .contains("fenced-by-own-board-only")
-    );
+    run_on_cib(&text, &["cib.xml"])
+        .1
+        .assert_has("fenced-by-own-board-only");
 }

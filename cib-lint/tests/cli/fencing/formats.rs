@@ -4,6 +4,7 @@ use cib_lint::fencing::{self, FencingCheck};
 use cib_model::{SourceFile, parse};
 use cib_tests::run::Invocation;
 use cib_tests::skip::require;
+use cib_tests::text::Assertions as _;
 use cib_tests::tools::Tool;
 use serde_json::Value;
 
@@ -55,10 +56,10 @@ fn svg_is_well_formed_with_any_names() {
     let svg = fencing::svg(&report);
     let source = SourceFile::new("picture.svg", svg.as_str());
     assert_eq!(source.slice(parse(&source).unwrap().root_tag), "svg");
-    assert!(!svg.contains("<script"));
+    svg.assert_lacks("<script");
     // The SVG loads no external resources.
     for word in ["href", "url(", "@import", "<image", "<foreignObject"] {
-        assert!(!svg.contains(word), "{word}");
+        svg.assert_lacks(word);
     }
 }
 
@@ -201,7 +202,7 @@ fn svg_wraps_weak_points_without_backticks() {
     let mut weaknesses = report.nodes[0].weaknesses.iter();
     let long = weaknesses.find(|it| it.text.len() > 160 && it.text.contains('`'));
     let svg = fencing::svg(&report);
-    assert!(!svg.contains('`'), "{svg}");
+    svg.assert_lacks("`");
     let (_, footer) = svg.split_once("WEAK POINTS").unwrap();
     let lines = footer
         .lines()

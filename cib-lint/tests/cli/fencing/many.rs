@@ -1,6 +1,7 @@
 //! Fencing reports for large clusters.
 
 use cib_lint::fencing::{self, FencingCheck};
+use cib_tests::text::Assertions as _;
 
 use crate::fencing::{check, cib, libvirt};
 
@@ -41,10 +42,7 @@ fn table_has_one_line_per_node_within_100_columns() {
         matches!(&gaps[..], [gap] if gap.starts_with("node21 ")),
         "{table}"
     );
-    assert!(
-        table.ends_with("\nFailed: 31 of 32 nodes can be fenced, 1 CANNOT BE FENCED (node21)\n"),
-        "{table}"
-    );
+    table.assert_ends("\nFailed: 31 of 32 nodes can be fenced, 1 CANNOT BE FENCED (node21)\n");
 }
 
 #[test]
@@ -68,7 +66,7 @@ fn table_fits_narrow_terminal() {
 fn svg_shows_each_node_once_with_gap_first() {
     let svg = fencing::svg(&check_of_32_nodes().report);
     let (svg, footer) = svg.split_once("WHY FENCING FAILS").unwrap();
-    assert!(footer.contains(">node21<"), "{footer}");
+    footer.assert_has(">node21<");
     for at in 1..=32 {
         let shown = svg.matches(&format!(">node{at:02}<")).count();
         assert_eq!(shown, 1, "node{at:02}");

@@ -2,6 +2,7 @@
 
 use std::fmt::Write as _;
 
+use cib_tests::text::Assertions as _;
 use serde_json::Value;
 
 use crate::support::sandbox::Sandbox;
@@ -64,10 +65,8 @@ fn huge_clone_is_not_simulated_and_not_fixed() {
     let sandbox = Sandbox::new(&[]);
     sandbox.write("cib.crm", &text);
     let ran = sandbox.run(&["--fix", "--unsafe-fixes", "cib.crm"]);
-    assert!(
-        ran.stderr.contains("not verified") && ran.stderr.contains("fixed 0 findings"),
-        "{ran:?}"
-    );
+    ran.assert_stderr_has("not verified");
+    ran.assert_stderr_has("fixed 0 findings");
 }
 
 #[test]
@@ -94,12 +93,10 @@ fn fix_that_was_not_tried_is_marked() {
     assert_eq!(report("json")["findings"][0]["fix"]["unverified"], true);
     let fix = &sarif_fixes()[0];
     assert_eq!(fix["properties"]["unverified"], true);
-    assert!(
-        fix["description"]["text"]
-            .as_str()
-            .unwrap()
-            .contains("not verified")
-    );
+    fix["description"]["text"]
+        .as_str()
+        .unwrap()
+        .assert_has("not verified");
 
     sandbox.write("cib.xml", cib(2));
     assert!(report("json")["findings"][0]["fix"]["unverified"].is_null());

@@ -1,5 +1,7 @@
 //! The advice for fence devices is safe to follow, in the order in which it is given.
 
+use cib_tests::text::Assertions as _;
+
 use crate::support::sandbox::Sandbox;
 
 const LOGIN: &str = "username=fence password_script=/bin/pw lanplus=1";
@@ -36,11 +38,11 @@ fn lint(device: &str, rest: &str) -> String {
 fn broken_device_comes_before_enabling_fencing() {
     let command = "pcs property set stonith-enabled=true";
     let text = lint(&ipmi("192.0.2.52"), "stonith-enabled=false");
-    assert!(text.contains(command), "{text}");
+    text.assert_has(command);
     let without_address = format!("fence_ipmilan params {LOGIN} pcmk_host_list=db2");
     for device in [ipmi("192.0.2.51"), ipmi("db1-ipmi"), without_address] {
         let text = lint(&device, "stonith-enabled=false");
-        assert!(!text.contains(command), "{text}");
+        text.assert_lacks(command);
         assert!(
             text.split("cib.crm:").nth(1).unwrap().starts_with("4:"),
             "{text}"
@@ -80,7 +82,7 @@ fn translates_parameters_of_a_similar_agent() {
                 "{command}: {text}"
             );
         }
-        assert!(!text.contains("[parameter-missing]"), "{text}");
+        text.assert_lacks("[parameter-missing]");
     }
 }
 
@@ -91,20 +93,15 @@ fn keeps_a_parameter_without_mechanical_translation() {
         "",
     );
     assert_eq!(text.matches("[parameter-unknown]").count(), 2, "{text}");
-    assert!(
-        !text.contains("update f2 hostname=") && !text.contains("update f2 passwd_method="),
-        "{text}"
-    );
+    text.assert_lacks("update f2 hostname=");
+    text.assert_lacks("update f2 passwd_method=");
 }
 
 #[test]
 fn service_after_a_grouped_device_is_a_warning() {
     for (members, severity) in [("f2 vip", "warning"), ("vip f2", "info")] {
         let text = lint(&ipmi("192.0.2.52"), &format!("\ngroup g {members}"));
-        assert!(
-            text.contains(&format!("{severity}[fence-device-grouped]")),
-            "{text}"
-        );
+        text.assert_has(&format!("{severity}[fence-device-grouped]"));
     }
 }
 
@@ -122,14 +119,12 @@ fn suggested_timeouts_satisfy_the_whole_chain() {
     };
     let text = lint("stonith-watchdog-timeout=10", 20);
     let help = "first raise `SBD_DELAY_START` to 80s, `stonith-timeout` to 80s; then set `stonith-watchdog-timeout` to at least 80s";
-    assert!(text.contains(help), "{text}");
+    text.assert_has(help);
     let text = lint("stonith-watchdog-timeout=10 stonith-timeout=80", 80);
-    assert!(text.contains("set stonith-watchdog-timeout=80 "), "{text}");
+    text.assert_has("set stonith-watchdog-timeout=80 ");
     let text = lint("stonith-watchdog-timeout=80 stonith-timeout=80", 80);
-    assert!(
-        !text.contains("[timeout-chain-broken]") && !text.contains("[watchdog-timeout-"),
-        "{text}"
-    );
+    text.assert_lacks("[timeout-chain-broken]");
+    text.assert_lacks("[watchdog-timeout-");
 }
 
 #[test]
@@ -137,10 +132,7 @@ fn moved_ban_gets_the_advised_score() {
     let device = "external/libvirt params hostlist=db2 hypervisor_uri=qemu+ssh://h/system";
     let text = cluster(device, "\nlocation ban2 f2 -100: db1");
     let result = Sandbox::new(&[]).feed(&["--format", "text", "-"], text.as_bytes());
-    assert!(
-        result.stdout.contains("location ban2 f2 -inf: db2"),
-        "{result:?}"
-    );
+    result.assert_stdout_has("location ban2 f2 -inf: db2");
 }
 
 #[test]
@@ -194,11 +186,8 @@ fn shared_location_is_not_reversed() {
         "location l /f2|vip/ 100: db2",
     ] {
         let text = lint(device, &format!("\n{location}"));
-        assert!(
-            text.contains("give `f2` its own location constraint"),
-            "{text}"
-        );
-        assert!(!text.contains("run: cibadmin --modify"), "{text}");
+        text.assert_has("give `f2` its own location constraint");
+        text.assert_lacks("run: cibadmin --modify");
     }
 }
 

@@ -9,9 +9,10 @@ use std::path::Path;
 use std::process::Command;
 
 use cib_tests::skip;
+use cib_tests::text::Assertions as _;
 
 use crate::fix::device;
-use crate::support::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 const ACCESS: &str = "system.posix_acl_access";
 const DEFAULT: &str = "system.posix_acl_default";
@@ -100,7 +101,7 @@ fn does_not_inherit_default_acl_of_folder() {
 }
 
 /// Runs `--fix` as user 1234, who has no supplementary groups, on a file in that user's folder.
-fn fix_as_1234(sandbox: &Sandbox) -> RunResult {
+fn fix_as_1234(sandbox: &Sandbox) -> RunOutput {
     // Other users may have no access to the build directory.
     let program = sandbox.path("cib-lint");
     // Copy in another process: a program that is open for writing cannot run, and a parallel test could pass the open
@@ -139,7 +140,7 @@ fn refuses_to_write_if_metadata_would_be_lost() {
         let result = fix_as_1234(sandbox);
         assert_eq!((result.code, &*result.stdout), (2, ""), "{}", result.stderr);
         let expected = format!("cib-lint: cannot write cib.xml: its {what} would be lost: ");
-        assert!(result.stderr.starts_with(&expected), "{}", result.stderr);
+        result.stderr.assert_starts(&expected);
         assert!(
             result.other_messages().ends_with("; nothing was written\n"),
             "{}",

@@ -1,20 +1,18 @@
 //! Edits without a command are tried in batches, which must hide no outage, and leave no fix of an error unverified.
 
+use cib_tests::xml::{CibXml, PrimitiveXml, location};
 use serde_json::Value;
 
 use crate::support::sandbox::Sandbox;
-
-fn location(id: &str, resource: &str, node: &str, score: &str) -> String {
-    format!(r#"<rsc_location id="{id}" rsc="{resource}" node="{node}" score="{score}"/>"#)
-}
 
 /// Returns an opt-in cluster in which a manual move has left each of this many services on `n1`. Each can also run on `n2`.
 /// `db` and `app` have only the given constraints.
 fn cib(moved: usize, constraints: &[String]) -> String {
     let service = |id: &str| {
-        format!(
-            r#"<primitive id="{id}" class="systemd" type="{id}"><operations><op id="{id}-m" name="monitor" interval="30s" timeout="100s"/></operations></primitive>"#
-        )
+        let service = PrimitiveXml::new(id, &format!("systemd:{id}"));
+        service
+            .monitor(r#"interval="30s" timeout="100s""#)
+            .to_string()
     };
     let mut resources = vec![service("db"), service("app")];
     let mut all = vec![
@@ -26,16 +24,12 @@ fn cib(moved: usize, constraints: &[String]) -> String {
         all.push(location(&format!("cli-prefer-{id}"), &id, "n1", "INFINITY"));
         all.push(location(&format!("{id}-2"), &id, "n2", "10"));
     }
-    format!(
-        r#"<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration>
-<crm_config><cluster_property_set id="o"><nvpair id="v" name="dc-version" value="2.1.5"/><nvpair id="s" name="symmetric-cluster" value="false"/></cluster_property_set></crm_config>
-<nodes><node id="1" uname="n1"/><node id="2" uname="n2"/></nodes>
-<resources><primitive id="fence" class="stonith" type="fence_xvm"/>{}</resources>
-<constraints>{}{}</constraints></configuration><status/></cib>"#,
-        resources.concat(),
-        all.concat(),
-        constraints.concat()
-    )
+    CibXml::with_nodes(&["n1", "n2"])
+        .options(&[("dc-version", "2.1.5"), ("symmetric-cluster", "false")])
+        .resources(PrimitiveXml::new("fence", "stonith:fence_xvm"))
+        .resources(resources.concat())
+        .constraints(all.concat() + &constraints.concat())
+        .to_string()
 }
 
 /// Makes each trial cost this share of the budget, which counts the bytes of the text.

@@ -1,8 +1,9 @@
 //! Suggestions say what they do to the running cluster, and harmful ones have no command.
 
+use cib_tests::text::Assertions as _;
 use serde_json::{Value, json};
 
-use crate::support::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 const NETMASK: (&str, &str) = (
     "<!--vip-->",
@@ -41,12 +42,12 @@ const CIB: &str = r#"<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1
 
 fn cib(edits: &[(&str, &str)]) -> String {
     edits.iter().fold(CIB.to_owned(), |text, (old, new)| {
-        assert!(text.contains(old), "{old}");
+        text.assert_has(old);
         text.replace(old, new)
     })
 }
 
-fn run(text: &str, args: &[&str]) -> RunResult {
+fn run(text: &str, args: &[&str]) -> RunOutput {
     Sandbox::new(&[("cib.xml", text.as_bytes())]).run(&[args, &["cib.xml"]].concat())
 }
 
@@ -76,7 +77,7 @@ fn every_format_with_a_command_has_its_effect() {
     )
     .stdout;
     let expected = "  run: pcs resource update vip cidr_netmask=24 netmask=\n  effect: restarts `vip` and `db`\n";
-    assert!(terminal.contains(expected), "{terminal}");
+    terminal.assert_has(expected);
     for format in [
         "json", "sarif", "github", "gitlab", "junit", "markdown", "html",
     ] {
@@ -193,7 +194,7 @@ fn intended_stop_is_announced() {
     );
     let [effect, command] = suggestion(&cib(&[dormant]), "setting-in-wrong-set", "pcs");
     assert_eq!(effect, "stops `vip` and `db`");
-    assert!(command.starts_with("pcs resource meta vip target-role=Stopped"));
+    command.assert_starts("pcs resource meta vip target-role=Stopped");
 }
 
 #[test]
@@ -265,10 +266,10 @@ fn ending_maintenance_of_an_offline_node_fences_it() {
     );
     let old = cib(&[maintenance, status]);
     let [effect, _] = suggestion(&old, "node-in-maintenance", "pcs");
-    assert!(effect.starts_with("fences `b`; starts `vip`"), "{effect}");
+    effect.assert_starts("fences `b`; starts `vip`");
     let sandbox = Sandbox::new(&[("old.xml", old.as_bytes()), ("new.xml", CIB.as_bytes())]);
     let diff = sandbox.run(&["diff", "old.xml", "new.xml"]).stdout;
-    assert!(diff.contains("Pacemaker fences"), "{diff}");
+    diff.assert_has("Pacemaker fences");
 }
 
 #[test]
@@ -279,18 +280,15 @@ fn disruptive_safe_fix_needs_unsafe_fixes() {
         ("cib-lint.toml", b"select = ['fence-parameter-ignored']"),
     ]);
     let report = sandbox.run(&["--format", "json", "cib.xml"]).stdout;
-    assert!(report.contains(r#""safety": "unsafe""#), "{report}");
+    report.assert_has(r#""safety": "unsafe""#);
 
     let refused = sandbox.run(&["--fix", "cib.xml"]).stderr;
-    assert!(
-        refused.contains(
-            "this restarts `vip` and `db`; unfences `a`, `b` and `c`; it needs --unsafe-fixes"
-        ),
-        "{refused}"
+    refused.assert_has(
+        "this restarts `vip` and `db`; unfences `a`, `b` and `c`; it needs --unsafe-fixes",
     );
     assert_eq!(sandbox.read("cib.xml"), text);
     sandbox.run(&["--fix", "--unsafe-fixes", "cib.xml"]);
-    assert!(!sandbox.read("cib.xml").contains("reboot"));
+    sandbox.read("cib.xml").assert_lacks("reboot");
 }
 
 #[test]
@@ -304,9 +302,6 @@ fn diff_ends_with_the_effect_of_all_fixes() {
         ),
     ] {
         let messages = run(&text, args).stderr;
-        assert!(
-            messages.ends_with(&format!("cib-lint: cib.xml: {effect}\n")),
-            "{messages}"
-        );
+        messages.assert_ends(&format!("cib-lint: cib.xml: {effect}\n"));
     }
 }

@@ -8,6 +8,9 @@ mod pairs;
 mod review;
 mod whole_job;
 
+use cib_tests::text::Assertions as _;
+use cib_tests::xml::PrimitiveXml;
+
 use crate::support::sandbox::Sandbox;
 
 const NODES: &str = "node 1: nfs1\nnode 2: nfs2\n";
@@ -76,7 +79,7 @@ fn constraints_have_commands_in_each_syntax() {
     ] {
         for (tool, expected) in [("crm", by_crm), ("pcs", by_pcs), ("xml", in_xml)] {
             let text = lint(&format!("{DRBD}{constraints}"), tool);
-            assert!(text.contains(expected), "{expected}: {text}");
+            text.assert_has(expected);
             assert!(tool == "xml" || !text.contains("-action="), "{text}");
         }
     }
@@ -86,7 +89,7 @@ fn constraints_have_commands_in_each_syntax() {
 fn misspelt_default_has_a_crm_command() {
     let text = lint("rsc_defaults rsc-options: resource-stickyness=100\n", "crm");
     let command = r#"run: crm configure rsc_defaults resource-stickiness=100 && cibadmin --delete --scope rsc_defaults --xml-text '<nvpair name="resource-stickyness"/>'"#;
-    assert!(text.contains(command), "{text}");
+    text.assert_has(command);
 }
 
 #[test]
@@ -102,7 +105,7 @@ fn one_timeout_satisfies_the_chain_and_the_profile() {
         ];
         let text = report(&files, &["--profile", "sap-hana"]);
         let command = format!("run: crm configure property stonith-timeout={value}");
-        assert!(text.contains(&command), "{text}");
+        text.assert_has(&command);
         assert_eq!(
             text.matches("help: set `stonith-timeout`").count(),
             1,
@@ -124,17 +127,14 @@ fn long_start_delay_needs_a_drop_in_first() {
     ];
     let text = report(&files, &[]);
     let help = "first raise `TimeoutStartSec` of `sbd.service` to 182s; then set `SBD_DELAY_START` to at least 150s";
-    assert!(text.contains(help), "{text}");
+    text.assert_has(help);
 }
 
 #[test]
 fn advice_names_dependents_in_missing_files() {
     let dump = DUMP.replace(": 120", ": 70");
     let text = report(&[("sbd-dump.txt", dump.as_bytes())], &[]);
-    assert!(
-        text.contains("first raise `stonith-timeout` to 144s"),
-        "{text}"
-    );
+    text.assert_has("first raise `stonith-timeout` to 144s");
 }
 
 /// A cluster with mistakes that have one remedy, and with decisions: disabled fencing, a stopped resource and a manual ban.
@@ -170,14 +170,14 @@ fn fixes_become_a_plan_and_leave_decisions() {
     sandbox.run(&["--fix", "--unsafe-fixes", "repaired.xml"]);
     let left = sandbox.run(&["--format", "json", "repaired.xml"]).stdout;
     for rule in ["resource-without-monitor", "default-among-options"] {
-        assert!(!left.contains(rule), "{rule}: {left}");
+        left.assert_lacks(rule);
     }
     for rule in [
         "fencing-disabled",
         "location-left-by-move",
         "resource-stopped",
     ] {
-        assert!(left.contains(rule), "{rule}: {left}");
+        left.assert_has(rule);
     }
     for tool in ["pcs", "crm"] {
         let plan = sandbox.run(&["diff", "--format", tool, "cib.xml", "repaired.xml"]);
@@ -209,9 +209,8 @@ fn fixed(resources: &str, constraints: &str) -> String {
 }
 
 fn primitive(id: &str, agent: &str, (name, value): (&str, &str)) -> String {
-    format!(
-        r#"<primitive id="{id}" class="ocf" provider="heartbeat" type="{agent}"><instance_attributes id="{id}-i"><nvpair id="{id}-p" name="{name}" value="{value}"/></instance_attributes></primitive>"#
-    )
+    let primitive = PrimitiveXml::new(id, &format!("ocf:heartbeat:{agent}"));
+    primitive.parameters(&[(name, value)]).to_string()
 }
 
 #[test]
@@ -224,7 +223,7 @@ fn two_findings_get_one_colocation() {
     let constraints = r#"<rsc_colocation id="c" rsc="www" with-rsc="vip" score="INFINITY"/>
         <rsc_order id="a" first="vip" then="web"/><rsc_order id="b" first="www" then="web"/>"#;
     let text = fixed(&resources.concat(), constraints);
-    assert!(text.contains(r#"rsc="web" with-rsc="www""#), "{text}");
+    text.assert_has(r#"rsc="web" with-rsc="www""#);
     assert_eq!(text.matches("<rsc_colocation").count(), 2, "{text}");
 }
 

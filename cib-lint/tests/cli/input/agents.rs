@@ -3,7 +3,9 @@
 use std::fs;
 use std::os::unix::fs::{PermissionsExt as _, symlink};
 
-use crate::support::sandbox::{RunResult, Sandbox};
+use cib_tests::text::Assertions as _;
+
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 /// A resource with an unknown agent whose name resembles that of a known one.
 const CIB: &[u8] = br#"<resources>
@@ -27,39 +29,25 @@ fn sandbox_with(files: &[(&str, &[u8])]) -> Sandbox {
 }
 
 #[track_caller]
-fn assert_agent_unknown(result: &RunResult) {
+fn assert_agent_unknown(result: &RunOutput) {
     assert_eq!((result.code, &*result.other_messages()), (1, ""));
-    assert!(
-        result
-            .stderr
-            .contains("the unknown agent `ocf:heartbeat:Dumy`"),
-        "{}",
-        result.stderr
-    );
-    assert!(
-        result.stdout.contains("[agent-misspelt]"),
-        "{}",
-        result.stdout
-    );
+    result.assert_stderr_has("the unknown agent `ocf:heartbeat:Dumy`");
+    result.assert_stdout_has("[agent-misspelt]");
 }
 
 #[track_caller]
-fn assert_agent_known(result: &RunResult) {
+fn assert_agent_known(result: &RunOutput) {
     assert_eq!(
         (result.code, &*result.other_messages()),
         (0, ""),
         "{}",
         result.stdout
     );
-    assert!(
-        !result.stdout.contains("agent-misspelt"),
-        "{}",
-        result.stdout
-    );
+    result.assert_stdout_lacks("agent-misspelt");
 }
 
 #[track_caller]
-fn assert_refused(result: &RunResult, words: &str) {
+fn assert_refused(result: &RunOutput, words: &str) {
     assert_eq!((result.code, &*result.stdout), (2, ""), "{}", result.stderr);
     let start = result.stderr.starts_with("cib-lint: ");
     assert!(start && result.stderr.contains(words), "{}", result.stderr);
@@ -162,7 +150,7 @@ fn directory_without_metadata_exits_2() {
 }
 
 /// Runs cib-lint with mocks of `cibadmin` and `crm_resource` first in `PATH`. `script` is the body of `crm_resource`.
-fn run_with_mock_tools(sandbox: &Sandbox, script: &str, args: &[&str]) -> RunResult {
+fn run_with_mock_tools(sandbox: &Sandbox, script: &str, args: &[&str]) -> RunOutput {
     let folder = sandbox.0.path();
     let cibadmin = format!("#!/bin/sh\ncat {}/cib.xml\n", folder.display());
     let crm_resource = format!("#!/bin/sh\ncd {}\n{script}\n", folder.display());
@@ -230,19 +218,12 @@ fn failed_query_warns_and_uses_builtin_metadata() {
             &["--installed-agents", "cib.xml"],
         );
         assert_eq!(result.code, 1);
-        assert!(
-            result.stdout.contains("[agent-misspelt]"),
-            "{}",
-            result.stdout
-        );
+        result.assert_stdout_has("[agent-misspelt]");
         let start = "cib-lint: the agent `ocf:heartbeat:Dumy` ";
         let messages = result.other_messages();
         let message = messages.strip_prefix(start).unwrap();
-        assert!(message.starts_with(words), "{message}");
-        assert!(
-            message.ends_with("using the built-in metadata, if there is any\n"),
-            "{message}"
-        );
+        message.assert_starts(words);
+        message.assert_ends("using the built-in metadata, if there is any\n");
     }
 }
 
@@ -255,7 +236,7 @@ fn ignores_placeholder_metadata_from_pacemaker() {
     let result = run_with_mock_tools(&sandbox, script, &["--installed-agents", "f.xml"]);
     let message =
         "cib-lint: the agent `stonith:external/own` is not installed here or has no metadata;";
-    assert!(result.stderr.starts_with(message), "{}", result.stderr);
+    result.stderr.assert_starts(message);
 }
 
 #[test]
@@ -309,7 +290,7 @@ fn fix_and_diff_use_loaded_metadata() {
     let sandbox = sandbox_with(&[("md/ocf/heartbeat/Dumy.xml", METADATA)]);
     let args = ["--diff", "--unsafe-fixes", "cib.xml"];
     let result = sandbox.run(&args);
-    assert!(result.stdout.contains("Dummy"), "{}", result.stdout);
+    result.assert_stdout_has("Dummy");
     let result = sandbox.run(&[&["--agents", "md"], &args[..]].concat());
     assert_eq!((result.code, &*result.stdout), (0, ""));
     let result = sandbox.run(&["--agents", "md", "--fix", "--unsafe-fixes", "cib.xml"]);

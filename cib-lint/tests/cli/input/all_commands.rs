@@ -1,6 +1,8 @@
 //! All commands read the same files and settings in the same way.
 
-use crate::support::sandbox::{RunResult, Sandbox};
+use cib_tests::text::Assertions as _;
+
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 /// Pacemaker 2.0.5 ignores `fencing-enabled`, and the newest release disables fencing with it.
 const CLUSTER: &str = "node 1: n1\nnode 2: n2
@@ -9,7 +11,7 @@ property cib-bootstrap-options: fencing-enabled=false\n";
 const OLD_RELEASE: &[u8] = b"pacemaker = \"2.0.5\"\n";
 const REPORTS: [&str; 4] = ["fencing", "drill", "needs", "status"];
 
-fn output(result: RunResult) -> (i32, String) {
+fn output(result: RunOutput) -> (i32, String) {
     (result.code, result.stdout + &result.stderr)
 }
 
@@ -78,9 +80,9 @@ fn needs_uses_agent_metadata() {
     let sandbox = Sandbox::new(&[("agents/ocf/example/report.xml", metadata)]);
     sandbox.write("cib.xml", WITH_STATUS);
     let (_, text) = output(sandbox.run(&["needs", "cib.xml"]));
-    assert!(text.contains("unknown agent"), "{text}");
+    text.assert_has("unknown agent");
     let (_, text) = output(sandbox.run(&["needs", "cib.xml", "--agents", "agents"]));
-    assert!(!text.contains("unknown agent"), "{text}");
+    text.assert_lacks("unknown agent");
 }
 
 #[test]
@@ -101,7 +103,7 @@ fn unread_related_file_never_passes() {
             .chain([vec!["diff", "c"]])
         {
             command.push("c");
-            let RunResult { code, stderr, .. } = sandbox.run(&command);
+            let RunOutput { code, stderr, .. } = sandbox.run(&command);
             assert!(
                 code != 0 && stderr.contains(name),
                 "{command:?} {name}: {stderr}"

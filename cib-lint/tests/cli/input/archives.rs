@@ -12,9 +12,11 @@ use layouts::{
     supportconfig, tar, with_cluster_name,
 };
 
+use cib_tests::text::Assertions as _;
+
 use crate::input::encodings::{bzip2, gzip};
 use crate::input::host_files;
-use crate::support::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 /// Returns the findings without their file names and positions.
 fn findings(stdout: &str) -> Vec<&str> {
@@ -26,7 +28,7 @@ fn findings(stdout: &str) -> Vec<&str> {
 }
 
 /// Lints the CIB and `corosync.conf` as plain files, for comparison with an archive.
-fn lint_plain_files() -> RunResult {
+fn lint_plain_files() -> RunOutput {
     let (cib, corosync) = (cib(5), corosync(3000));
     Sandbox::new(&[
         ("cib.xml", cib.as_bytes()),
@@ -80,13 +82,9 @@ fn member_names_omit_common_root_folder() {
     let sandbox = Sandbox::new(&[("report.tar.bz2", &archive)]);
     let result = sandbox.run(&["report.tar.bz2"]);
     let cib = "report.tar.bz2!node1/cib.xml.live";
-    assert!(
-        result.stdout.contains(&format!("{cib}:6:")),
-        "{}",
-        result.stdout
-    );
+    result.assert_stdout_has(&format!("{cib}:6:"));
     let corosync = "report.tar.bz2!node1/corosync.conf:";
-    assert!(result.stdout.contains(corosync), "{}", result.stdout);
+    result.assert_stdout_has(corosync);
     let expected = format!("cib-lint: checked `{cib}`: the CIB of the running cluster\n");
     assert_eq!(result.other_messages(), expected);
     for format in [
@@ -131,7 +129,7 @@ fn unpacked_archive_matches_packed_one() {
                 result.stderr
             );
             assert!(result.stdout.contains(&format!("{cib}:6")) || cib.ends_with("txt"));
-            assert!(result.stderr.contains(cib), "{}", result.stderr);
+            result.assert_stderr_has(cib);
         }
     }
 }
@@ -152,7 +150,7 @@ fn skips_archive_next_to_a_configuration() {
         "`./x.tar` is an archive",
         "`./report` may have another cluster",
     ] {
-        assert!(result.stderr.contains(words), "{}", result.stderr);
+        result.assert_stderr_has(words);
     }
     // The node folders alone are enough to recognize a cluster.
     let files = crm_report("moved").into_iter();
@@ -181,13 +179,13 @@ fn supportconfig_findings_have_correct_line_numbers() {
     let mut position = disabled.unwrap().split(':').skip(1);
     let line: usize = position.next().unwrap().parse().unwrap();
     let text = text.lines().nth(line - 1).unwrap();
-    assert!(text.contains("stonith-enabled"), "{text}");
+    text.assert_has("stonith-enabled");
     let result = sandbox.run(&["--format", "fancy", "--verbose", "ha.txt"]);
     // A finding that compares two files shows an excerpt of each.
     for line in ["value=\"false\"/>", "cluster_name: shop"] {
-        assert!(result.stdout.contains(line), "{}", result.stdout);
+        result.assert_stdout_has(line);
     }
-    assert!(!result.stdout.contains(SECRET), "{}", result.stdout);
+    result.assert_stdout_lacks(SECRET);
 }
 
 #[test]
@@ -244,7 +242,7 @@ fn compares_archives_from_two_nodes() {
     let result = sandbox.run(&["a.tgz", "b.tgz"]);
     let words =
         "`b.tgz!ha.txt` has the same configuration as `a.tgz!ha.txt`: checked as one cluster";
-    assert!(result.stderr.contains(words), "{}", result.stderr);
+    result.assert_stderr_has(words);
     let differ = "warning[corosync-files-differ] the two corosync.conf files have different values of `totem.token`";
     let lines = result.stdout.lines().filter(|line| line.contains(differ));
     assert!(
@@ -266,12 +264,8 @@ fn allow_used_by_one_cluster_is_not_reported() {
     ]);
     for args in [["x.tgz", "clean.xml"], ["clean.xml", "x.tgz"]] {
         let result = sandbox.run(&args);
-        assert!(
-            !result.stdout.contains("fencing-disabled"),
-            "{}",
-            result.stdout
-        );
-        assert!(!result.stdout.contains("allow-"), "{}", result.stdout);
+        result.assert_stdout_lacks("fencing-disabled");
+        result.assert_stdout_lacks("allow-");
         let result = sandbox.run(&["--format", "json", args[0], args[1]]);
         let report: serde_json::Value = serde_json::from_str(&result.stdout).unwrap();
         assert_eq!(report["allowed"][0]["file"], "x.tgz!node1/cib.xml.live");
@@ -279,7 +273,7 @@ fn allow_used_by_one_cluster_is_not_reported() {
 }
 
 /// Lints an archive of two nodes with the given files for each.
-fn lint_two_node_archive(nodes: [&[(&str, &str)]; 2]) -> RunResult {
+fn lint_two_node_archive(nodes: [&[(&str, &str)]; 2]) -> RunOutput {
     let mut files = Vec::new();
     for (node, texts) in ["node1", "node2"].into_iter().zip(nodes) {
         let texts = texts.iter();
@@ -300,7 +294,7 @@ fn reports_differences_between_nodes() {
         &[live, ("cib.xml", &new), ("corosync.conf", &fast)],
     ]);
     let differ = "x.tar!node2/corosync.conf:4:10: warning[corosync-files-differ]";
-    assert!(result.stdout.contains(differ), "{}", result.stdout);
+    result.assert_stdout_has(differ);
     for (nodes, chosen, words) in [
         (
             [[live, ("cib.xml", &*old)], [live, ("cib.xml", &*new)]],
@@ -325,8 +319,8 @@ fn reports_differences_between_nodes() {
     ] {
         let result = lint_two_node_archive([&nodes[0], &nodes[1]]);
         let checked = format!("checked `x.tar!{chosen}/cib.xml`: ");
-        assert!(result.stderr.contains(&checked), "{}", result.stderr);
-        assert!(result.stderr.contains(words), "{}", result.stderr);
+        result.assert_stderr_has(&checked);
+        result.assert_stderr_has(words);
     }
 }
 
@@ -337,11 +331,7 @@ fn prefers_dc_when_cibs_are_equal() {
         &[("RUNNING", ""), ("cib.xml", &cib)],
         &[("RUNNING", ""), ("DC", ""), ("cib.xml", &cib)],
     ]);
-    assert!(
-        result.stderr.contains("checked `x.tar!node2/cib.xml`"),
-        "{}",
-        result.stderr
-    );
+    result.assert_stderr_has("checked `x.tar!node2/cib.xml`");
 }
 
 #[test]
@@ -351,12 +341,8 @@ fn falls_back_to_last_scheduler_input() {
     let result = Sandbox::new(&[("x.tar", &tar(&files))]).run(&["x.tar"]);
     assert_eq!(result.code, 1, "{}", result.stderr);
     let words = "the last input of the scheduler, because there is no CIB";
-    assert!(result.stderr.contains(words), "{}", result.stderr);
-    assert!(
-        result.stdout.contains("pe-input-7.bz2:6:"),
-        "{}",
-        result.stdout
-    );
+    result.assert_stderr_has(words);
+    result.assert_stdout_has("pe-input-7.bz2:6:");
 }
 
 #[test]
@@ -367,9 +353,9 @@ fn falls_back_to_crm_output_without_xml() {
     let result = Sandbox::new(&[("x.tar", &tar(&files))]).run(&["x.tar"]);
     assert_eq!(result.code, 1, "{}", result.stderr);
     let words = "checked `x.tar!node1/cib.txt`: there is no CIB in XML";
-    assert!(result.stderr.contains(words), "{}", result.stderr);
+    result.assert_stderr_has(words);
     let line = "x.tar!node1/cib.txt:4:";
-    assert!(result.stdout.contains(line), "{}", result.stdout);
+    result.assert_stdout_has(line);
     let text = ha_text()
         .replace("<cib", "<was")
         .replace("node 1: node1", &text[30..]);
@@ -400,7 +386,7 @@ fn nested_node_archives_form_one_cluster() {
         result.stderr
     );
     let name = "collected.tar!sosreport-node1-2026-01-01-abcdefg.tar.gz!sos_commands/";
-    assert!(result.stdout.contains(name), "{}", result.stdout);
+    result.assert_stdout_has(name);
 }
 
 #[test]
@@ -410,23 +396,19 @@ fn other_commands_read_archives() {
     let sandbox = Sandbox::new(&[("x.tgz", &archive), ("other.tgz", &other)]);
     let result = sandbox.run(&["fencing", "x.tgz"]);
     assert_eq!(result.code, 1, "{}", result.stderr);
-    assert!(result.stdout.contains("node2"), "{}", result.stdout);
+    result.assert_stdout_has("node2");
     let result = sandbox.run(&["fencing", "x.tgz", "other.tgz"]);
-    assert!(result.stderr.contains("found 2 CIBs"), "{}", result.stderr);
+    result.assert_stderr_has("found 2 CIBs");
     let result = sandbox.run(&["--diff", "--unsafe-fixes", "x.tgz"]);
-    assert!(
-        result.stdout.contains("x.tgz!node1/cib.xml.live"),
-        "{}",
-        result.stdout
-    );
+    result.assert_stdout_has("x.tgz!node1/cib.xml.live");
     let result = sandbox.run(&["--fix", "x.tgz"]);
     assert_eq!(result.code, 2);
     let words = "cannot fix x.tgz!node1/cib.xml.live: it is part of another file; save it";
-    assert!(result.stderr.contains(words), "{}", result.stderr);
+    result.assert_stderr_has(words);
     assert_eq!(fs::read(sandbox.path("x.tgz")).unwrap(), archive);
     let result = sandbox.run(&["init", "x.tgz"]);
     assert_eq!(result.code, 0, "{}", result.stderr);
-    assert!(sandbox.read("cib-lint.toml").contains("fencing-disabled"));
+    sandbox.read("cib-lint.toml").assert_has("fencing-disabled");
 }
 
 #[test]
@@ -456,13 +438,10 @@ fn reads_host_files_of_each_node() {
         "node2/etc/sysconfig/sbd:2:17: warning[timeout-chain-broken]",
         "node2/etc/fstab:2:20: warning",
     ] {
-        assert!(result.stdout.contains(expected), "{}", result.stdout);
+        result.assert_stdout_has(expected);
     }
-    assert!(
-        result.code == 1 && !result.other_messages().contains("not checked"),
-        "{}",
-        result.other_messages()
-    );
+    assert_eq!(result.code, 1, "{}", result.other_messages());
+    result.other_messages().assert_lacks("not checked");
 }
 
 #[test]
@@ -471,11 +450,5 @@ fn reads_sbd_header_from_supportconfig() {
     let text = block("/usr/sbin/cibadmin -Q", host_files::CIB)
         + &block("/usr/sbin/sbd -d /dev/mapper/sbd dump", host_files::DUMP);
     let result = Sandbox::new(&[("ha.txt", text.as_bytes())]).run(&["ha.txt"]);
-    assert!(
-        result
-            .stdout
-            .contains("error[timeout-chain-broken] `stonith-timeout` is 90s"),
-        "{}",
-        result.stdout
-    );
+    result.assert_stdout_has("error[timeout-chain-broken] `stonith-timeout` is 90s");
 }

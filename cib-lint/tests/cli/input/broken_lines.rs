@@ -1,6 +1,6 @@
 //! A line break inside a setting never passes, and shows no password. One between two settings is harmless.
 
-use crate::support::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 const DUMP: &str = "node 1: a
 node 2: b
@@ -14,7 +14,7 @@ property cib-bootstrap-options: \\
 \tmaintenance-mode=false
 ";
 
-fn run(text: &str, arguments: &[&str]) -> RunResult {
+fn run(text: &str, arguments: &[&str]) -> RunOutput {
     Sandbox::new(&[("cib.crm", text.as_bytes())]).run(&[arguments, &["cib.crm"]].concat())
 }
 

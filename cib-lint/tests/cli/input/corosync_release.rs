@@ -1,5 +1,7 @@
 //! The sources of the corosync release, and their effect on the findings.
 
+use cib_tests::text::Assertions as _;
+
 use crate::support::sandbox::Sandbox;
 
 /// Two rings, as corosync 2 configures them.
@@ -36,17 +38,17 @@ fn sandbox() -> Sandbox {
 fn unknown_release_gives_only_infos() {
     let result = sandbox().run(&["corosync.conf"]);
     assert_eq!(result.code, 0, "{}", result.stdout);
-    assert!(result.stdout.contains("release is not known"));
+    result.assert_stdout_has("release is not known");
 }
 
 #[test]
 fn flag_overrides_setting() {
     let sandbox = sandbox();
     sandbox.write("cib-lint.toml", "corosync-version = \"3.1\"\n");
-    assert!(sandbox.run(&["corosync.conf"]).stdout.contains(REFUSED));
+    sandbox.run(&["corosync.conf"]).assert_stdout_has(REFUSED);
     let result = sandbox.run(&["--corosync-version", "2.4", "corosync.conf"]);
     assert_eq!(result.code, 0, "{}", result.stdout);
-    assert!(!result.stdout.contains("corosync-setting-removed"));
+    result.assert_stdout_lacks("corosync-setting-removed");
 }
 
 #[test]
@@ -55,15 +57,15 @@ fn file_for_corosync_1_has_one_finding() {
     let sandbox = Sandbox::new(&[("corosync.conf", text.as_bytes())]);
     let found = "[quorum-provider-missing] this file was written for corosync 1";
     let unknown = sandbox.run(&["corosync.conf"]).stdout;
-    assert!(unknown.contains(&format!("warning{found}")), "{unknown}");
+    unknown.assert_has(&format!("warning{found}"));
     assert_eq!(unknown.matches("corosync.conf:").count(), 1, "{unknown}");
     let with = |release| {
         sandbox
             .run(&["--corosync-version", release, "corosync.conf"])
             .stdout
     };
-    assert!(with("1.4").contains(&format!("info{found}")));
-    assert!(with("2.4").contains("no quorum provider is set"));
+    with("1.4").assert_has(&format!("info{found}"));
+    with("2.4").assert_has("no quorum provider is set");
 }
 
 #[test]
@@ -84,7 +86,7 @@ fn package_list_overrides_pacemaker_release() {
 fn target_reports_what_the_upgrade_breaks() {
     let result = sandbox().run(&["--target", "sles-16", "corosync.conf"]);
     let expected = "error[corosync-upgrade-breaks] the transport `udpu` supports only one link";
-    assert!(result.stdout.contains(expected), "{}", result.stdout);
+    result.assert_stdout_has(expected);
 }
 
 #[test]
@@ -142,7 +144,7 @@ fn corosync_3_2_needs_knet_and_encryption() {
                 "{totem}, {release:?}: {output}"
             );
             if release.is_none() && !finding.is_empty() {
-                assert!(output.contains(" 3.2"), "{output}");
+                output.assert_has(" 3.2");
             }
         }
     }

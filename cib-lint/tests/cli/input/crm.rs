@@ -15,7 +15,7 @@ fn lints_crm_text_from_file_and_stdin() {
     let sandbox = Sandbox::new(&[("cluster.crm", TEXT)]);
     let file = sandbox.run(&["cluster.crm"]);
     let expected = "cluster.crm:3:11: warning[fence-device-without-monitor] ";
-    assert!(file.stdout.contains(expected), "{}", file.stdout);
+    file.assert_stdout_has(expected);
     assert_eq!((file.code, &*file.other_messages()), (1, ""));
     let fed = sandbox.feed(&["-"], TEXT);
     assert_eq!(fed.stdout, file.stdout.replace("cluster.crm", "<stdin>"));
@@ -26,5 +26,5 @@ fn fencing_command_reads_crm_text() {
     let sandbox = Sandbox::new(&[("cluster.crm", TEXT)]);
     let text = sandbox.run(&["fencing", "cluster.crm"]);
     assert_eq!(text.code, 0, "{}", text.stderr);
-    assert!(text.stdout.contains("fence"), "{}", text.stdout);
+    text.assert_stdout_has("fence");
 }

@@ -1,5 +1,7 @@
 //! Scripts, playbooks, guides and templates in folders, and the commands in them that are not followed.
 
+use cib_tests::text::Assertions as _;
+
 use crate::support::sample::{healthy, unfenced, zip};
 use crate::support::sandbox::Sandbox;
 
@@ -56,7 +58,7 @@ fn folder_run_checks_every_document_and_counts_the_files() {
         "{result:?}"
     );
     let summary = "checked 6 files fully; 1 in part (`./scripts/vip.sh`); could not check 3";
-    assert!(result.stderr.contains(summary), "{result:?}");
+    result.assert_stderr_has(summary);
     assert_eq!(result.code, 1);
     assert_eq!(sandbox.run(&["--fix", "--exit-zero", "."]).code, 0);
 }
@@ -78,10 +80,7 @@ fn unfollowed_command_fails_a_named_file_until_it_is_accepted() {
     let report = sandbox.run(&["--format", "json", "vip.sh"]).stdout;
     for rule in ["command-not-checked", "line-unreadable"] {
         let selected = sandbox.run(&["--select", rule, "vip.sh"]);
-        assert!(
-            selected.stdout.contains("info[command-not-checked]"),
-            "{selected:?}"
-        );
+        selected.assert_stdout_has("info[command-not-checked]");
         assert_eq!(sandbox.run(&["--ignore", rule, "vip.sh"]).code, 0);
         let comment = format!("\n# cib-lint: allow({rule}) reviewed\npcs");
         sandbox.write("comment.sh", UNFOLLOWED.replace("\npcs", &comment));
@@ -106,7 +105,7 @@ fn accepting_unfollowed_commands_does_not_accept_wrong_ones() {
     ]);
     let result = sandbox.run(&["a.sh"]);
     let expected = "error[line-unreadable] pcs rejects `prefer`; did you mean `prefers`?";
-    assert!(result.stdout.contains(expected), "{result:?}");
+    result.assert_stdout_has(expected);
     assert_eq!(result.code, 1);
 }
 
@@ -114,10 +113,7 @@ fn accepting_unfollowed_commands_does_not_accept_wrong_ones() {
 fn guide_with_drbd_settings_is_checked_in_part() {
     let guide = "```\nresource r0 {\n  meta-disk internal;\n}\n```\n\n```\npcs property set no-quorum-policy=stop\n```\n";
     let result = Sandbox::new(&[("a.md", guide.as_bytes())]).run(&["a.md"]);
-    assert!(
-        result.stderr.contains("read in part: the libvirt, DRBD"),
-        "{result:?}"
-    );
+    result.assert_stderr_has("read in part: the libvirt, DRBD");
 }
 
 #[test]
@@ -126,7 +122,7 @@ fn reports_are_written_if_nothing_is_found() {
     let result = sandbox.run(&["--format", "json", "--output", "sarif:r.sarif", "."]);
     assert_eq!(result.code, 2);
     for report in [result.stdout, sandbox.read("r.sarif")] {
-        assert!(report.contains("found nothing to check"), "{report}");
+        report.assert_has("found nothing to check");
     }
 }
 
@@ -156,7 +152,7 @@ fn files_of_several_clusters_are_not_compared() {
     let all = sandbox
         .run(&["db/cib.xml", "db/corosync.conf", "lab/cib.xml"])
         .stdout;
-    assert!(all.starts_with(&own), "{all}");
+    all.assert_starts(&own);
     let apart = sandbox.run(&["lab/cib.xml"]).stdout + &sandbox.run(&["db/corosync.conf"]).stdout;
     assert_eq!(
         sandbox.run(&["lab/cib.xml", "db/corosync.conf"]).stdout,
@@ -181,10 +177,7 @@ fn file_of_another_node_stays_with_the_named_cib() {
         "alpha1/corosync.conf",
         "alpha2/corosync.conf",
     ]);
-    assert!(
-        result.stdout.contains("corosync-files-differ"),
-        "{result:?}"
-    );
+    result.assert_stdout_has("corosync-files-differ");
 }
 
 #[test]
@@ -194,10 +187,7 @@ fn archive_names_the_documents_that_it_leaves_out() {
         ("lab/setup.sh", DISABLE),
     ]);
     let result = Sandbox::new(&[("r.zip", &archive)]).run(&["r.zip"]);
-    assert!(
-        result.stderr.contains("lab/setup.sh is not checked"),
-        "{result:?}"
-    );
+    result.assert_stderr_has("lab/setup.sh is not checked");
 }
 
 #[test]
@@ -212,7 +202,7 @@ fn host_file_with_a_damaged_first_line_is_read() {
     ] {
         let sandbox = Sandbox::new(&[("cib.xml", healthy().as_bytes()), (name, text)]);
         let report = sandbox.run(&["--format", "json", "."]).stdout;
-        assert!(report.contains(&format!("\"./{name}\"")), "{report}");
+        report.assert_has(&format!("\"./{name}\""));
     }
 }
 

@@ -4,7 +4,9 @@ use std::fs;
 use std::io::Write as _;
 use std::process::{Command, Stdio};
 
-use crate::support::sandbox::{RunResult, Sandbox};
+use cib_tests::text::Assertions as _;
+
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 /// Returns a fence device with the given host list. A duplicate entry in the list has a safe fix.
 fn device(declaration: &str, hosts: &str) -> String {
@@ -77,17 +79,9 @@ fn fix_preserves_other_bytes_in_every_encoding() {
         let result = sandbox.run(&["--diff", "cib.xml"]);
         let effect = "cib-lint: cib.xml: the effect was not simulated, because the configuration lists no nodes\n";
         assert_eq!((result.code, &*result.stderr), (1, effect));
-        assert!(
-            result.stdout.contains("salle de r\u{e9}union"),
-            "{}",
-            result.stdout
-        );
+        result.assert_stdout_has("salle de r\u{e9}union");
         let result = sandbox.run(&["--fix", "cib.xml"]);
-        assert!(
-            result.stderr.contains("fixed cib.xml:"),
-            "{}",
-            result.stderr
-        );
+        result.assert_stderr_has("fixed cib.xml:");
         assert_eq!(fs::read(sandbox.0.path().join("cib.xml")).unwrap(), after);
         assert_eq!(pipe_through(&sandbox, &["--fix", "-"], &before), after);
     }
@@ -114,7 +108,7 @@ fn positions_do_not_depend_on_encoding() {
 #[test]
 fn wrong_encoding_exits_2_with_position_and_advice() {
     let lint =
-        |bytes: &[u8]| -> RunResult { Sandbox::new(&[("cib.xml", bytes)]).run(&["cib.xml"]) };
+        |bytes: &[u8]| -> RunOutput { Sandbox::new(&[("cib.xml", bytes)]).run(&["cib.xml"]) };
     let utf8 = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\r\n";
     let result = lint(&latin1(&device(utf8, AFTER)));
     assert_eq!((result.code, &*result.stdout), (2, ""));
@@ -128,13 +122,13 @@ fn wrong_encoding_exits_2_with_position_and_advice() {
     )));
     assert_eq!(result.code, 2);
     let words = "is not valid UTF-8 at line 2, column 18; save it as UTF-8";
-    assert!(result.stderr.contains(words), "{}", result.stderr);
+    result.assert_stderr_has(words);
 
     // Without a byte order mark, UTF-16 is a text with NUL characters.
     for text in ["<resources/>", "<?xml version=\"1.0\"?><resources/>"] {
         let result = lint(&utf16le(text));
         assert_eq!(result.code, 2);
-        assert!(result.stderr.contains("binary"), "{}", result.stderr);
+        result.assert_stderr_has("binary");
     }
 }
 
@@ -145,11 +139,7 @@ fn compressed_file_is_linted_but_not_fixed() {
     let sandbox = Sandbox::new(&[("pe-input-0.bz2", &bz2), ("my cib", &gz)]);
     let result = sandbox.run(&["pe-input-0.bz2"]);
     assert_eq!((result.code, &*result.other_messages()), (1, ""));
-    assert!(
-        result.stdout.starts_with("pe-input-0.bz2:5:"),
-        "{}",
-        result.stdout
-    );
+    result.stdout.assert_starts("pe-input-0.bz2:5:");
     assert_eq!(sandbox.feed(&["-"], &gz).code, 1);
     for (name, command) in [
         (
@@ -169,11 +159,7 @@ fn compressed_file_is_linted_but_not_fixed() {
     );
     let result = sandbox.feed(&["--fix", "-"], &gz);
     assert_eq!((result.code, &*result.stdout), (2, ""));
-    assert!(
-        result.stderr.contains("run `gunzip | cib-lint --fix -`"),
-        "{}",
-        result.stderr
-    );
+    result.assert_stderr_has("run `gunzip | cib-lint --fix -`");
 }
 
 #[test]
@@ -200,7 +186,7 @@ fn compressed_non_text_exits_2_with_reason() {
         let sandbox = Sandbox::new(&[("cib.xml", bytes)]);
         for result in [sandbox.run(&["cib.xml"]), sandbox.run(&["."])] {
             assert_eq!((result.code, &*result.stdout), (2, ""));
-            assert!(result.stderr.contains(words), "{}", result.stderr);
+            result.assert_stderr_has(words);
         }
     }
 }
@@ -215,8 +201,8 @@ fn folder_ignores_only_unrelated_files_in_latin1() {
             b"<resources><string>caf\xe9</string></resources>",
         ),
     ]);
-    assert!(!sandbox.run(&["."]).stderr.contains("UTF-8"));
+    sandbox.run(&["."]).assert_stderr_lacks("UTF-8");
 
     sandbox.write("saved", latin1(&device("", AFTER)));
-    assert!(sandbox.run(&["."]).stderr.contains("UTF-8"));
+    sandbox.run(&["."]).assert_stderr_has("UTF-8");
 }

@@ -1,5 +1,7 @@
 //! Linting several files and directories.
 
+use cib_tests::text::Assertions as _;
+
 use crate::support::sandbox::Sandbox;
 use crate::{BROKEN, CLEAN};
 
@@ -45,12 +47,12 @@ fn corosync_conf_may_be_latin1_but_not_utf16() {
         let result = Sandbox::new(&[("corosync.conf", &utf16)]).run(&["."]);
         if mark.is_empty() {
             assert_eq!(result.code, 2);
-            assert!(result.stderr.contains("corosync.conf is a binary file"));
+            result.assert_stderr_has("corosync.conf is a binary file");
             continue;
         }
         let error = "./corosync.conf:1:1: error[corosync-malformed] the file is in UTF-16 instead of UTF-8: corosync refuses to start\n";
         assert_eq!((result.code, &*result.other_messages()), (1, ""));
-        assert!(result.stdout.starts_with(error), "{}", result.stdout);
+        result.stdout.assert_starts(error);
     }
 }
 
@@ -74,9 +76,9 @@ fn notes_that_several_cibs_are_checked_separately() {
     ]);
     let result = sandbox.run(&["a.xml", "b.xml", "corosync.conf"]);
     assert_eq!(result.code, 1);
-    assert!(result.stdout.starts_with("b.xml:3:1: error[xml-syntax] "));
+    result.stdout.assert_starts("b.xml:3:1: error[xml-syntax] ");
     let note = "found 2 CIBs: each file is checked on its own";
-    assert!(result.stderr.contains(note), "{}", result.stderr);
+    result.assert_stderr_has(note);
     let result = sandbox.run(&["a.xml", "b.xml"]);
     assert_eq!(&*result.other_messages(), "");
 }

@@ -1,6 +1,7 @@
 //! The notes on a folder: one for all its fragments, and the hint at `exclude`.
 
 use cib_tests::ending::check_line;
+use cib_tests::text::Assertions as _;
 
 use crate::support::sandbox::Sandbox;
 
@@ -12,7 +13,7 @@ fn fragments_share_one_note() {
     for format in ["text", "concise", "markdown", "github", "gitlab"] {
         let ran = sandbox.run(&["--format", format, "."]);
         let text = ran.stdout + &ran.stderr;
-        assert!(text.contains("3 partial configurations"), "{text}");
+        text.assert_has("3 partial configurations");
         // The lines of the checks, which can be wrapped, are no notes.
         let notes = text.lines().filter(|line| {
             check_line(line).is_none()
@@ -24,12 +25,12 @@ fn fragments_share_one_note() {
             1,
             "{text}"
         );
-        assert!(!text.contains("passed"), "{text}");
+        text.assert_lacks("passed");
     }
 
     let json = sandbox.run(&["--format", "json", "."]).stdout;
     assert_eq!(json.matches("the rest of the cluster").count(), 3);
-    assert!(!sandbox.run(&["a"]).stderr.contains("partial"));
+    sandbox.run(&["a"]).assert_stderr_lacks("partial");
 }
 
 #[test]

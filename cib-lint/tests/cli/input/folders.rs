@@ -1,7 +1,9 @@
 //! Checks which files in a folder are linted, which are mentioned in a note, and which are skipped.
 
+use cib_tests::text::Assertions as _;
+
 use crate::input::encodings::gzip;
-use crate::support::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 const COROSYNC: &str = "totem {
   version: 2
@@ -42,12 +44,12 @@ fn cib(epoch: u32, node: &str, resources: &str) -> String {
 
 const DUMMY: &str = "<primitive id=\"d\" class=\"ocf\" provider=\"pacemaker\" type=\"Dummy\"/>";
 
-fn lint(files: &[(&str, &[u8])]) -> RunResult {
+fn lint(files: &[(&str, &[u8])]) -> RunOutput {
     Sandbox::new(files).run(&["."])
 }
 
 /// Returns the names of the files that have findings.
-fn files_with_findings(result: &RunResult) -> Vec<&str> {
+fn files_with_findings(result: &RunOutput) -> Vec<&str> {
     let names = result
         .stdout
         .lines()
@@ -62,7 +64,7 @@ fn copy_of_cib_is_noted_and_skipped() {
     let text = cib(5, "", "");
     let corosync = ("corosync.conf", COROSYNC.as_bytes());
     let alone = lint(&[("cib.xml", text.as_bytes()), corosync]);
-    assert!(alone.stdout.contains("[corosync-node-"), "{}", alone.stdout);
+    alone.assert_stdout_has("[corosync-node-");
     assert_eq!(alone.other_messages(), "");
     let older = cib(3, "", DUMMY);
     let newer = cib(8, "", DUMMY);
@@ -106,11 +108,7 @@ fn corosync_conf_backup_is_not_another_node() {
         ("corosync.conf.bak", other.as_bytes()),
     ];
     let result = lint(&files);
-    assert!(
-        result.stderr.contains("`./corosync.conf.bak` is a copy"),
-        "{}",
-        result.stderr
-    );
+    result.assert_stderr_has("`./corosync.conf.bak` is a copy");
     assert_eq!(result.stdout, lint(&files[..1]).stdout);
 }
 
@@ -160,13 +158,7 @@ fn reads_only_newest_scheduler_input() {
         .map(|name| (name.as_str(), text.as_bytes()));
     let result = lint(&files.collect::<Vec<_>>());
     assert_eq!(files_with_findings(&result).len(), 1);
-    assert!(
-        result
-            .stderr
-            .contains(" and 24 more are copies or other versions of "),
-        "{}",
-        result.stderr
-    );
+    result.assert_stderr_has(" and 24 more are copies or other versions of ");
 }
 
 #[test]
@@ -210,7 +202,7 @@ fn never_skips_files_resembling_a_cib() {
         let result = lint(&[(name, content), corosync]);
         assert_eq!(result.code, 2, "{name}");
         let expected = format!("cib-lint: ./{name} {words}");
-        assert!(result.stderr.starts_with(&expected), "{}", result.stderr);
+        result.stderr.assert_starts(&expected);
         assert_eq!(
             files_with_findings(&result),
             ["./corosync.conf"],
@@ -282,7 +274,7 @@ fn unreadable_file_is_not_treated_as_copy() {
         let result = lint(&[("cib.xml", text.as_bytes()), (name, &content)]);
         assert_eq!((result.code, &result.stdout), (2, &alone.stdout), "{name}");
         let expected = format!("cib-lint: ./{name} {words}");
-        assert!(result.stderr.starts_with(&expected), "{}", result.stderr);
+        result.stderr.assert_starts(&expected);
     }
 }
 
@@ -298,7 +290,7 @@ fn reports_dangling_symlink_named_like_configuration() {
     link("cib-new.xml");
     let result = sandbox.run(&["."]);
     let expected = "cib-lint: cannot read ./cib-new.xml: ";
-    assert!(result.stderr.starts_with(expected), "{}", result.stderr);
+    result.stderr.assert_starts(expected);
     assert_eq!(
         (result.code, files_with_findings(&result)),
         (2, vec!["./cib.xml"])
@@ -314,9 +306,9 @@ fn reports_dangling_crm_symlink_in_subfolder() {
     let json = || sandbox.run(&["--format", "json", "."]).stdout;
     link("lab/latest.log");
     link("lab/.#lab.crm");
-    assert!(!json().contains("lab/"));
+    json().assert_lacks("lab/");
     link("lab/lab.crm");
-    assert!(json().contains("cannot read ./lab/lab.crm"), "{}", json());
+    json().assert_has("cannot read ./lab/lab.crm");
 }
 
 #[test]
@@ -352,11 +344,7 @@ fn crm_or_pcs_text_beside_a_cib_is_checked_on_its_own() {
         let corosync = ("corosync.conf", COROSYNC.as_bytes());
         let other = ("cluster.txt", commands);
         let alone = lint(&[corosync, other]);
-        assert!(
-            alone.stdout.contains("resource-without-monitor"),
-            "{}",
-            alone.stdout
-        );
+        alone.assert_stdout_has("resource-without-monitor");
         assert_eq!(alone.other_messages(), "");
         let text = cib(5, "", "");
         let cib = ("cib.xml", text.as_bytes());

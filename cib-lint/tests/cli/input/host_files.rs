@@ -1,5 +1,6 @@
 //! The files of the nodes: where they are found, what is masked, and the chain of timeouts.
 
+use cib_tests::text::Assertions as _;
 use serde_json::Value;
 
 use crate::support::sandbox::Sandbox;
@@ -38,18 +39,8 @@ fn finds_host_files_in_folders_of_nodes() {
             "{}",
             result.stdout
         );
-        assert!(
-            result
-                .stdout
-                .contains("sysconfig/sbd:1:12: warning[host-files-differ]"),
-            "{}",
-            result.stdout
-        );
-        assert!(
-            !result.other_messages().contains("not checked"),
-            "{}",
-            result.other_messages()
-        );
+        result.assert_stdout_has("sysconfig/sbd:1:12: warning[host-files-differ]");
+        result.other_messages().assert_lacks("not checked");
     }
 }
 
@@ -81,7 +72,7 @@ fn reads_files_as_editors_save_them() {
     for bytes in [windows.as_bytes(), &utf16] {
         let result = Sandbox::new(&[("cib.xml", CIB.as_bytes()), ("fstab", bytes)])
             .run(&["cib.xml", "fstab"]);
-        assert!(result.stdout.contains(MOUNTED), "{}", result.stdout);
+        result.assert_stdout_has(MOUNTED);
     }
 }
 
@@ -92,7 +83,7 @@ fn reads_packaged_system_conf_without_settings() {
     let result =
         sandbox(&[("cib.xml", CIB), ("system.conf", packaged)]).run(&["cib.xml", "system.conf"]);
     assert_eq!(result.code, expected.code, "{}", result.stderr);
-    assert!(!result.stdout.contains("system.conf"), "{}", result.stdout);
+    result.assert_stdout_lacks("system.conf");
 }
 
 #[test]
@@ -196,7 +187,7 @@ fn recovery_adds_ordered_resources_but_not_parallel_ones() {
         .run(&["fencing", "cib.xml"])
         .stdout
         .replace('\n', " ");
-    assert!(table.contains(" 63s  start its resources"), "{table}");
+    table.assert_has(" 63s  start its resources");
 }
 
 #[test]
@@ -221,6 +212,6 @@ fn fencing_fails_where_sbd_cannot_fence() {
         ),
     ] {
         let result = sandbox(&[("cib.crm", cib), ("sbd", sbd)]).run(&["fencing", "cib.crm", "sbd"]);
-        assert!(result.stdout.contains(fenced), "{}", result.stdout);
+        result.assert_stdout_has(fenced);
     }
 }

@@ -2,8 +2,10 @@
 
 use std::fs;
 
+use cib_tests::text::Assertions as _;
+
 use crate::support::sample::{ha_text, healthy};
-use crate::support::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 /// A cluster with an unsafe fix: a parameter is misspelt.
 const CRM: &str = r#"node 1: ash
@@ -30,9 +32,9 @@ fn crm(comment: &[u8], label: &[u8]) -> Vec<u8> {
 }
 
 #[track_caller]
-fn assert_says(result: &RunResult, code: i32, words: &str) {
+fn assert_says(result: &RunOutput, code: i32, words: &str) {
     let all = format!("{}{}", result.stdout, result.stderr);
-    assert!(all.contains(words), "{all}");
+    all.assert_has(words);
     assert_eq!(result.code, code, "{all}");
 }
 
@@ -43,15 +45,11 @@ fn text_with_invalid_bytes_is_linted_but_not_fixed() {
     for (name, bytes) in [("a.crm", &*crm(COMMENT, b"a")), ("a.sh", script)] {
         let sandbox = Sandbox::new(&[(name, bytes)]);
         let lint = sandbox.run(&["--format", "json", name]).stdout;
-        assert!(lint.contains("cidr_netmsk"), "{lint}");
-        assert!(!lint.contains("\"unsafe\""), "{lint}");
+        lint.assert_has("cidr_netmsk");
+        lint.assert_lacks("\"unsafe\"");
 
         let result = sandbox.run(&["--fix", UNSAFE, name]);
-        assert!(
-            result.stderr.contains("save it as UTF-8"),
-            "{}",
-            result.stderr
-        );
+        result.assert_stderr_has("save it as UTF-8");
         assert_eq!(fs::read(sandbox.path(name)).unwrap(), bytes);
         assert_eq!(sandbox.run(&["--diff", UNSAFE, name]).stdout, "");
 
@@ -80,7 +78,7 @@ fn valid_replacement_character_is_no_damage() {
     let plan = sandbox.run(&["diff", "--format", "crm", "old.crm", "new.crm"]);
     assert!(plan.stdout.contains('\u{fffd}'), "{}", plan.stderr);
     sandbox.run(&["--fix", UNSAFE, "new.crm"]);
-    assert!(!sandbox.read("new.crm").contains("netmsk"));
+    sandbox.read("new.crm").assert_lacks("netmsk");
 }
 
 #[test]
@@ -114,8 +112,8 @@ fn no_plan_from_text_with_an_invalid_comment() {
     }
 
     let result = sandbox.run(&["diff", "a.crm", "b.crm"]);
-    assert!(result.stdout.contains("Gr\u{fc}n"), "{}", result.stdout);
-    assert!(!result.stdout.contains("UTF-8"), "{}", result.stdout);
+    result.assert_stdout_has("Gr\u{fc}n");
+    result.assert_stdout_lacks("UTF-8");
 }
 
 #[test]
@@ -230,8 +228,8 @@ fn comment_in_corosync_conf_hinders_no_fix_or_plan() {
     let plan = sandbox.run(&["diff", "--format", "crm", "old", "new"]);
     assert!(plan.stdout.starts_with("#!/bin/sh"), "{}", plan.stderr);
     let result = sandbox.run(&["--fix", UNSAFE, "new"]);
-    assert!(!result.stderr.contains("UTF-8"), "{}", result.stderr);
-    assert!(!sandbox.read("new/a.crm").contains("netmsk"));
+    result.assert_stderr_lacks("UTF-8");
+    sandbox.read("new/a.crm").assert_lacks("netmsk");
 }
 
 #[test]
@@ -289,7 +287,7 @@ fn sarif_has_byte_offsets_only_where_they_are_right() {
         );
         let sandbox = Sandbox::new(&[("cib.xml", &replaced(&text, "@", letter))]);
         let report = sandbox.run(&["--format=sarif", "cib.xml"]).stdout;
-        assert!(report.contains("startLine"), "{report}");
+        report.assert_has("startLine");
         assert_eq!(report.contains("byteOffset"), has_offsets, "{label}");
     }
 }

@@ -4,7 +4,9 @@ use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 use std::process::Command;
 
-use crate::support::sandbox::{RunResult, Sandbox};
+use cib_tests::text::Assertions as _;
+
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 #[test]
 #[ignore = "offline: needs root, for a mount namespace"]
@@ -29,7 +31,7 @@ fn live_without_cibadmin_exits_2() {
 }
 
 /// Runs `--live` with `script` as `cibadmin`, first in `PATH`.
-fn run_live(script: &str) -> RunResult {
+fn run_live(script: &str) -> RunOutput {
     let sandbox = Sandbox::new(&[("cibadmin", format!("#!/bin/sh\n{script}\n").as_bytes())]);
     let program = sandbox.0.path().join("cibadmin");
     fs::set_permissions(program, fs::Permissions::from_mode(0o755)).unwrap();
@@ -45,30 +47,17 @@ fn run_live(script: &str) -> RunResult {
 fn live_lints_what_cibadmin_prints() {
     let result = run_live("test \"$*\" = --query && echo '<resources>'");
     assert_eq!(result.code, 1);
-    assert!(
-        result.stdout.starts_with("<live>:1:11: error[xml-syntax] "),
-        "{}",
-        result.stdout
-    );
-    assert!(
-        result
-            .stderr
-            .contains("Failed: 1 error in the running cluster"),
-        "{result:?}"
-    );
+    result
+        .stdout
+        .assert_starts("<live>:1:11: error[xml-syntax] ");
+    result.assert_stderr_has("Failed: 1 error in the running cluster");
 }
 
 #[test]
 fn cibadmin_failure_exits_2_with_its_message() {
     let result = run_live("echo 'Transport endpoint\nis not connected' >&2; exit 102");
     assert_eq!((result.code, &*result.stdout), (2, ""));
-    assert!(
-        result
-            .stderr
-            .ends_with("cibadmin reports: Transport endpoint is not connected\nIncomplete: <live> could not be read\n"),
-        "{}",
-        result.stderr
-    );
+    result.stderr.assert_ends("cibadmin reports: Transport endpoint is not connected\nIncomplete: <live> could not be read\n");
 }
 
 #[test]

@@ -1,5 +1,7 @@
 //! Malformed files: the cause is reported, and the readable part is linted.
 
+use cib_tests::text::Assertions as _;
+
 use crate::support::sandbox::Sandbox;
 
 /// Well-formed XML with one invalid value and one secret.
@@ -40,36 +42,14 @@ fn lints_past_syntax_errors_with_correct_positions() {
         let result = Sandbox::new(&[("cib.xml", text.as_bytes())]).run(&["cib.xml"]);
         assert_eq!(result.code, 1, "{}", result.stderr);
         let found = format!("cib.xml:{position}: warning[no-quorum-policy-invalid] ");
-        assert!(result.stdout.contains(&found), "{}", result.stdout);
-        assert!(
-            result.stdout.contains(&format!("cib.xml:{syntax_error}")),
-            "{}",
-            result.stdout
-        );
+        result.assert_stdout_has(&found);
+        result.assert_stdout_has(&format!("cib.xml:{syntax_error}"));
     }
     let text = format!("[root@n1 ~]# cibadmin -Q\n{WELL_FORMED}[root@n1 ~]# ");
     let result = Sandbox::new(&[("cib.xml", text.as_bytes())]).run(&["cib.xml"]);
-    assert!(
-        result
-            .stdout
-            .contains("cib.xml:5:54: warning[no-quorum-policy-invalid] "),
-        "{}",
-        result.stdout
-    );
-    assert!(
-        result
-            .stdout
-            .contains("cib.xml:1:1: error[xml-syntax] text before"),
-        "{}",
-        result.stdout
-    );
-    assert!(
-        result
-            .stdout
-            .contains("cib.xml:16:1: error[xml-syntax] text after"),
-        "{}",
-        result.stdout
-    );
+    result.assert_stdout_has("cib.xml:5:54: warning[no-quorum-policy-invalid] ");
+    result.assert_stdout_has("cib.xml:1:1: error[xml-syntax] text before");
+    result.assert_stdout_has("cib.xml:16:1: error[xml-syntax] text after");
 }
 
 #[test]
@@ -98,13 +78,9 @@ fn malformed_file_is_never_rewritten() {
             ""
         );
         let result = sandbox.run(&["--fix", "--unsafe-fixes", "cib.xml"]);
-        assert!(
-            result.stdout.contains("hostlist-duplicate"),
-            "{}",
-            result.stdout
-        );
+        result.assert_stdout_has("hostlist-duplicate");
         let json = sandbox.run(&["--format", "json", "cib.xml"]).stdout;
-        assert!(!json.contains("\"edits\""), "{json}");
+        json.assert_lacks("\"edits\"");
         assert_eq!(
             std::fs::read_to_string(sandbox.0.path().join("cib.xml")).unwrap(),
             text
@@ -161,15 +137,11 @@ fn query_results_are_partial_configurations() {
 </xpath-query>
 "#;
     let result = Sandbox::new(&[("cib.xml", pieces.as_bytes())]).run(&["cib.xml"]);
-    assert!(result.stdout.contains("`typo`"), "{}", result.stdout);
-    assert!(
-        result.stdout.contains("resource-without-monitor"),
-        "{}",
-        result.stdout
-    );
+    result.assert_stdout_has("`typo`");
+    result.assert_stdout_has("resource-without-monitor");
     // Missing parts may exist elsewhere: other resources, fence devices, or a clone around `b`.
     for absent in ["elsewhere", "no-fence-device", "monitor-role-never-held"] {
-        assert!(!result.stdout.contains(absent), "{}", result.stdout);
+        result.assert_stdout_lacks(absent);
     }
     let pairs = "<xpath-query><nvpair id=\"a\" name=\"b\" value=\"c\"/></xpath-query>";
     let result = Sandbox::new(&[("cib.xml", pairs.as_bytes())]).run(&["cib.xml"]);
@@ -197,11 +169,8 @@ fn suggests_cibadmin_for_status_output() {
     ] {
         let result = Sandbox::new(&[("file", text.as_bytes())]).run(&["file"]);
         assert_eq!(result.code, 2, "{}", result.stdout);
-        assert!(
-            result.stderr.contains(name) && result.stderr.contains(command),
-            "{}",
-            result.stderr
-        );
+        result.assert_stderr_has(name);
+        result.assert_stderr_has(command);
     }
 }
 
@@ -226,9 +195,9 @@ fn reads_html_with_and_without_doctype() {
             Sandbox::new(&[("page.html", page.as_bytes())]).run(&["page.html"])
         };
         let with = lint("<!DOCTYPE html>");
-        assert!(with.stdout.contains("`vip`"), "{}", with.stdout);
+        with.assert_stdout_has("`vip`");
         let without = lint("");
-        assert!(without.stdout.contains("`vip`"), "{}", without.stdout);
+        without.assert_stdout_has("`vip`");
         assert_eq!(with.stdout.lines().count(), without.stdout.lines().count());
     }
 }
@@ -241,8 +210,8 @@ fn lints_cib_in_concatenated_files() {
         format!("# cibadmin -Q\n{CIB}\n# corosync.conf\n{corosync}"),
     ] {
         let result = Sandbox::new(&[("all.txt", text.as_bytes())]).run(&["all.txt"]);
-        assert!(result.stdout.contains("`vip`"), "{}", result.stdout);
-        assert!(result.stdout.contains("[xml-syntax]"), "{}", result.stdout);
-        assert!(!result.stdout.contains("[corosync-"), "{}", result.stdout);
+        result.assert_stdout_has("`vip`");
+        result.assert_stdout_has("[xml-syntax]");
+        result.assert_stdout_lacks("[corosync-");
     }
 }

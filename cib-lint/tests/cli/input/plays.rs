@@ -8,6 +8,7 @@ mod limits;
 mod system_role;
 mod variables;
 
+use cib_tests::text::Assertions as _;
 use serde_json::Value;
 
 use crate::support::sandbox::Sandbox;
@@ -88,24 +89,16 @@ fn runs_the_core_checks_with_the_variables() {
 #[test]
 fn points_at_the_task_and_the_variable_without_secrets() {
     let sandbox = repository(&[("group_vars/all.yml", "a: Kq81zzp\nfencing: false\n")]);
-    assert!(
-        sandbox
-            .run(&["."])
-            .stdout
-            .contains("roles/ha/tasks/main.yml:4:45: error[fencing-disabled]")
-    );
+    sandbox
+        .run(&["."])
+        .assert_stdout_has("roles/ha/tasks/main.yml:4:45: error[fencing-disabled]");
     for format in ["text", "json", "html", "sarif"] {
         let report = sandbox.run(&["--format", format, "."]).stdout;
-        assert!(
-            report.contains("group_vars/all.yml") && !report.contains("Kq81"),
-            "{report}"
-        );
-        assert!(
-            !repository(&[])
-                .run(&["-v", "--format", format, "."])
-                .stdout
-                .contains("Kq81")
-        );
+        report.assert_has("group_vars/all.yml");
+        report.assert_lacks("Kq81");
+        repository(&[])
+            .run(&["-v", "--format", format, "."])
+            .assert_stdout_lacks("Kq81");
     }
 }
 
@@ -115,7 +108,7 @@ fn findings_can_be_accepted() {
     sandbox.run(&["-o", "json:known.json", "."]);
     assert_eq!(sandbox.run(&["--baseline", "known.json", "."]).code, 0);
     sandbox.write("roles/ha/tasks/main.yml", "# cib-lint: allow(fencing-disabled) a lab\n- command: pcs property set stonith-enabled={{ fencing }}\n");
-    assert!(!sandbox.run(&["."]).stdout.contains("fencing-disabled"));
+    sandbox.run(&["."]).assert_stdout_lacks("fencing-disabled");
 }
 
 #[test]

@@ -1,13 +1,15 @@
 //! Discovery of several clusters in a folder tree, and the settings that apply to each.
 
+use cib_tests::text::Assertions as _;
+
 use crate::input::encodings::{bzip2, gzip};
 use crate::support::sample::{healthy, tar, unfenced, zip};
-use crate::support::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 const ALLOW: &[u8] = b"[[allow]]\nrule = \"fencing-disabled\"\nsubject = \"*\"\nreason = \"lab\"\n";
 
 /// Returns the file of each finding.
-fn files(result: &RunResult) -> Vec<&str> {
+fn files(result: &RunOutput) -> Vec<&str> {
     result
         .stdout
         .lines()
@@ -50,13 +52,7 @@ fn folder_without_cib_is_searched_recursively() {
     let result = sandbox.run(&["sites/a"]);
     assert_eq!(files(&result), ["sites/a/cib.xml", "sites/a/dr/cib.xml"]);
     let result = sandbox.run(&["fencing", "sites/a"]);
-    assert!(
-        result
-            .stderr
-            .contains("the folder `sites/a/dr` may have another cluster"),
-        "{}",
-        result.stderr
-    );
+    result.assert_stderr_has("the folder `sites/a/dr` may have another cluster");
     assert_eq!(files(&sandbox.run(&["build"])), ["build/cib.xml"]);
 }
 
@@ -76,11 +72,7 @@ fn notes_about_skipped_files_take_three_lines() {
         "{}",
         result.other_messages()
     );
-    assert!(
-        result.stderr.contains("6 more skipped"),
-        "{}",
-        result.stderr
-    );
+    result.assert_stderr_has("6 more skipped");
 }
 
 #[test]
@@ -93,16 +85,12 @@ fn unreadable_archive_in_folder_exits_2_if_named_like_a_report() {
         ("deep/b.tgz", &gzip(&good)[..20]),
     ] {
         let result = Sandbox::new(&[("a.tar", &good), (name, bytes)]).run(&["."]);
-        assert!(
-            result.code == 0 && result.stderr.contains(name),
-            "{result:?}"
-        );
+        assert_eq!(result.code, 0, "{result:?}");
+        result.assert_stderr_has(name);
         let name = name.replace("b.", "sosreport.");
         let result = Sandbox::new(&[("a.tar", &good), (&name, bytes)]).run(&["."]);
-        assert!(
-            result.code == 2 && result.stderr.contains(&name),
-            "{result:?}"
-        );
+        assert_eq!(result.code, 2, "{result:?}");
+        result.assert_stderr_has(&name);
     }
 }
 
@@ -113,7 +101,7 @@ fn archive_beside_corosync_conf_is_checked() {
         ("corosync.conf", b"totem {\n  version: 2\n}\n"),
         ("a.tar", &archive),
     ]);
-    assert!(sandbox.run(&["."]).stdout.contains("[fencing-disabled]"));
+    sandbox.run(&["."]).assert_stdout_has("[fencing-disabled]");
 }
 
 #[test]
@@ -185,12 +173,10 @@ fn init_writes_settings_for_each_cluster() {
         ("prod/cib.xml", healthy().as_bytes()),
     ]);
     assert_eq!(sandbox.run(&["init", "."]).code, 0);
-    assert!(
-        sandbox
-            .read("lab/cib-lint.toml")
-            .contains("fencing-disabled")
-    );
-    assert!(!sandbox.read("prod/cib-lint.toml").contains("[[allow]]"));
+    sandbox
+        .read("lab/cib-lint.toml")
+        .assert_has("fencing-disabled");
+    sandbox.read("prod/cib-lint.toml").assert_lacks("[[allow]]");
     assert_eq!(sandbox.names(), ["lab", "prod"]);
 }
 

@@ -1,5 +1,7 @@
 //! Ways in which repositories write their clusters, each with the finding that it gives or must not give.
 
+use cib_tests::text::Assertions as _;
+
 use crate::support::sandbox::Sandbox;
 
 const DISABLE: &str = "pcs property set stonith-enabled=false";
@@ -42,13 +44,11 @@ fn tasks_behind_a_switch_are_not_checked() {
             "main.yml:5",
             "1 in part",
         ] {
-            assert!(output.contains(part), "{part}: {output}");
+            output.assert_has(part);
         }
-        assert!(
-            !run(&files, &["--format", "html", "."])
-                .1
-                .contains("Hunter22")
-        );
+        run(&files, &["--format", "html", "."])
+            .1
+            .assert_lacks("Hunter22");
     }
 }
 
@@ -114,21 +114,16 @@ fn fixed_plug_alone_in_its_zone_is_no_error() {
         "fence_gce",
         ["zone=us-east1-b", "zone=us-east1-c", "zone=us-east1-d"],
     );
-    assert!(
-        !output.contains("fence-plug-fixed") && output.contains("fencing       not checked"),
-        "{output}"
-    );
+    output.assert_lacks("fence-plug-fixed");
+    output.assert_has("fencing       not checked");
 
     // The zone of `c` is unknown.
     let (_, output) = lint_cloud_devices(
         "fence_gce",
         ["zone=us-east1-b", "zone=us-east1-c", "zone=****"],
     );
-    assert!(
-        output.contains("warning[fence-plug-fixed]")
-            && output.contains("fencing       not checked"),
-        "{output}"
-    );
+    output.assert_has("warning[fence-plug-fixed]");
+    output.assert_has("fencing       not checked");
 }
 
 #[test]
@@ -196,7 +191,7 @@ fn section_without_placeholders_is_still_checked() {
             "a.xml.j2",
             &format!("<rsc_defaults>\n{body}\n</rsc_defaults>\n"),
         );
-        assert!(output.contains(rule), "{output}");
+        output.assert_has(rule);
     }
 }
 
@@ -243,7 +238,7 @@ fn mistakes_get_their_true_reason() {
         ("a.yml", role, "fencing is disabled"),
     ] {
         let output = lint(name, text).1;
-        assert!(output.contains(reason), "{reason}: {output}");
+        output.assert_has(reason);
     }
 }
 
@@ -283,12 +278,9 @@ fn roles_path_and_other_commands_hide_no_missing_fencing() {
         ("lib/r/ha/tasks/main.yml", tasks),
     ];
     let output = run(&files, &["plays/ha.yml"]).1;
-    assert!(
-        output.contains("error[no-fence-device]")
-            && !output.contains("command-not-checked")
-            && !output.contains("YOUR_"),
-        "{output}"
-    );
+    output.assert_has("error[no-fence-device]");
+    output.assert_lacks("command-not-checked");
+    output.assert_lacks("YOUR_");
 }
 
 #[test]
@@ -298,10 +290,8 @@ fn pcs_refuses_a_primitive_as_group() {
             "pcs resource create web systemd:nginx\npcs resource create vip IPaddr2 ip=192.0.2.1{rest}\n"
         );
         let output = run(&[("a.sh", &script)], &["a.sh"]).1;
-        assert!(
-            output.contains("`web` is not a group") && !output.contains("misplaced"),
-            "{output}"
-        );
+        output.assert_has("`web` is not a group");
+        output.assert_lacks("misplaced");
     }
 }
 
@@ -329,7 +319,7 @@ fn output_after_any_prompt_belongs_to_its_folder() {
 fn quorum_command_without_setup_breaks_no_node() {
     let script = "pcs stonith create f fence_xvm pcmk_host_list=a,b\npcs quorum device add model net host=q algorithm=ffsplit\n";
     let output = lint("a.sh", script).1;
-    assert!(output.contains("fencing       not checked"), "{output}");
+    output.assert_has("fencing       not checked");
 }
 
 #[test]
@@ -407,19 +397,14 @@ fn rule_skips_guest_and_remote_nodes_without_drill_advice() {
     for node in ["g", "r"] {
         let output = lint_preference_for(node);
         let note = format!("`stickiness-outweighed`, because `{node}` is a guest or remote node");
-        assert!(
-            output.contains(&note) && !output.contains("fail instead"),
-            "{output}"
-        );
+        output.assert_has(&note);
+        output.assert_lacks("fail instead");
     }
 }
 
 #[test]
 fn cluster_node_is_simulated_beside_a_guest_node() {
     let output = lint_preference_for("a");
-    assert!(
-        output.contains("moves back as soon as `a` returns")
-            && !output.contains("guest or remote node"),
-        "{output}"
-    );
+    output.assert_has("moves back as soon as `a` returns");
+    output.assert_lacks("guest or remote node");
 }

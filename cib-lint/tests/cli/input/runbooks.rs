@@ -2,12 +2,14 @@
 
 mod maintenance;
 
-use crate::support::sandbox::{RunResult, Sandbox};
+use cib_tests::text::Assertions as _;
+
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 const CLUSTER: &str = "node 1: n1\nnode 2: n2\nprimitive st stonith:fence_xvm params pcmk_host_list=n1,n2\n\
     primitive vip IPaddr2 params ip=192.0.2.10\nlocation home vip 10: n1\nproperty cib-bootstrap-options: dc-version=2.1.5\n";
 
-fn run(arguments: &str, script: &str) -> RunResult {
+fn run(arguments: &str, script: &str) -> RunOutput {
     let script = format!("#!/bin/bash\n{script}\n");
     let arguments: Vec<_> = arguments.split(' ').chain(["a.sh"]).collect();
     Sandbox::new(&[("old.crm", CLUSTER.as_bytes()), ("a.sh", script.as_bytes())]).run(&arguments)
@@ -279,10 +281,8 @@ fn diff_follows_constants_and_literal_loops() {
         "crm resource stop vip\ncrm resource start vip",
     )
     .stdout;
-    assert!(
-        !there_and_back.contains("one step") && !there_and_back.contains("# stops"),
-        "{there_and_back}"
-    );
+    there_and_back.assert_lacks("one step");
+    there_and_back.assert_lacks("# stops");
 }
 
 #[test]

@@ -48,11 +48,7 @@ fn limit_applies_to_each_file_of_a_cluster() {
         ),
     ]);
     let result = sandbox.run(&["."]);
-    assert!(
-        result.stdout.contains("[fencing-disabled]"),
-        "{}",
-        result.stdout
-    );
+    result.assert_stdout_has("[fencing-disabled]");
 }
 
 #[test]

@@ -128,10 +128,8 @@ fn playbook_is_recognized_by_content() {
         );
     }
     let ran = Sandbox::new(&[]).feed(&["-"], text.as_bytes());
-    assert!(
-        ran.code == 1 && ran.stdout.contains("fencing-disabled"),
-        "{ran:?}"
-    );
+    assert_eq!(ran.code, 1, "{ran:?}");
+    ran.assert_stdout_has("fencing-disabled");
 }
 
 #[test]

@@ -1,6 +1,8 @@
 //! What is no configuration gets no finding, and what looks relevant gets a note.
 
-use crate::support::sandbox::{RunResult, Sandbox};
+use cib_tests::text::Assertions as _;
+
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 const SCRIPT: &str =
     "#!/bin/sh\npcs resource create vip ocf:heartbeat:IPaddr2 ip=192.0.2.1 cidr_netmask=24\n";
@@ -8,14 +10,14 @@ const STATUS: &str = "Cluster name: shop\nCluster Summary:\n  * Stack: corosync\
 const CIB: &str = "<cib validate-with='pacemaker-3.9' epoch='1' num_updates='0' admin_epoch='0'>\n<configuration><crm_config/><nodes/>\n\
     <resources>\n@\n</resources><constraints/></configuration></cib>\n";
 
-fn lint(name: &str, text: &str, more: &[&str]) -> RunResult {
+fn lint(name: &str, text: &str, more: &[&str]) -> RunOutput {
     let arguments = [&["--format", "text", "--verbose", name], more].concat();
     let mut ran = Sandbox::new(&[(name, text.as_bytes())]).run(&arguments);
     ran.stdout = ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
     ran
 }
 
-fn lint_folder(name: &str, text: &str) -> RunResult {
+fn lint_folder(name: &str, text: &str) -> RunOutput {
     Sandbox::new(&[(name, text.as_bytes()), ("setup.sh", SCRIPT.as_bytes())]).run(&["."])
 }
 
@@ -35,10 +37,8 @@ fn skips_program_source() {
         let ran = lint_folder(name, text);
         assert_eq!((ran.code, &*ran.stdout), (0, ""), "{ran:?}");
         let ran = lint(name, text, &[]);
-        assert!(
-            ran.code == 2 && ran.stderr.contains("program source"),
-            "{ran:?}"
-        );
+        assert_eq!(ran.code, 2, "{ran:?}");
+        ran.assert_stderr_has("program source");
     }
 }
 
@@ -49,19 +49,15 @@ fn omission_mark_makes_an_excerpt() {
             "totem {{\n version: 2\n {mark}\n}}\n{mark}\nnodelist {{\n node {{\n  id: 1\n }}\n}}\n"
         );
         let ran = lint("paste.txt", &conf, &[]);
-        assert!(
-            !ran.stdout.contains("corosync-malformed") && ran.stdout.contains("`id`"),
-            "{ran:?}"
-        );
+        ran.assert_stdout_lacks("corosync-malformed");
+        ran.assert_stdout_has("`id`");
         let pcs = format!(
             "Resources:\n Resource: vip (class=ocf provider=heartbeat type=IPaddr2)\n  {mark}\n{mark}\n"
         );
         for text in [pcs, CIB.replace('@', mark)] {
             let ran = lint("paste.txt", &text, &[]);
-            assert!(
-                ran.code == 0 && ran.stdout.contains("only a part"),
-                "{ran:?}"
-            );
+            assert_eq!(ran.code, 0, "{ran:?}");
+            ran.assert_stdout_has("only a part");
         }
     }
 }
@@ -87,17 +83,15 @@ fn redaction_is_an_unknown_value() {
     let crm = "node 1: n1\nprimitive f stonith:fence_ipmilan params ip=<ip> username=<user> op monitor interval=60s\n\
         property cib-bootstrap-options: dc-version=2.1.5 cluster-infrastructure=corosync\n";
     let ran = lint("paste.txt", crm, &[]);
-    assert!(
-        !ran.stdout.contains("placeholder") && ran.stdout.contains("`username` is not known"),
-        "{ran:?}"
-    );
+    ran.assert_stdout_lacks("placeholder");
+    ran.assert_stdout_has("`username` is not known");
     let node = |id| format!(" node {{\n  ring0_addr: 10.0.x.x\n  nodeid: {id}\n }}\n");
     let ran = lint(
         "paste.txt",
         &format!("nodelist {{\n{}{}}}\n", node(1), node(2)),
         &[],
     );
-    assert!(!ran.stdout.contains("corosync-address-repeated"), "{ran:?}");
+    ran.assert_stdout_lacks("corosync-address-repeated");
 }
 
 #[test]
@@ -107,12 +101,9 @@ fn prompt_is_no_mistake_in_a_session() {
         CIB.replace('@', "")
     );
     let ran = lint("paste.txt", &session, &[]);
-    assert!(
-        !ran.stdout.contains("xml-syntax")
-            && ran.stdout.contains("no-fence-device")
-            && ran.stdout.contains("terminal session"),
-        "{ran:?}"
-    );
+    ran.assert_stdout_lacks("xml-syntax");
+    ran.assert_stdout_has("no-fence-device");
+    ran.assert_stdout_has("terminal session");
 }
 
 #[test]
@@ -124,15 +115,9 @@ fn accepts_the_forms_of_an_old_release() {
         )
     };
     let ran = lint("a.sh", &script("--name shop"), &[]);
-    assert!(
-        !ran.stdout.contains("line-unreadable") && !ran.stdout.contains("parameter-unknown"),
-        "{ran:?}"
-    );
-    assert!(
-        lint("a.sh", &script("shop"), &[])
-            .stdout
-            .contains("line-unreadable")
-    );
+    ran.assert_stdout_lacks("line-unreadable");
+    ran.assert_stdout_lacks("parameter-unknown");
+    lint("a.sh", &script("shop"), &[]).assert_stdout_has("line-unreadable");
 }
 
 #[test]
@@ -141,10 +126,8 @@ fn old_form_is_an_info_if_the_release_is_unknown() {
         "a.sh",
         "pcs resource create vip IPaddr2 params ip=192.0.2.1\n",
     );
-    assert!(
-        ran.code == 0 && ran.stdout.contains("only early releases of pcs 0.9"),
-        "{ran:?}"
-    );
+    assert_eq!(ran.code, 0, "{ran:?}");
+    ran.assert_stdout_has("only early releases of pcs 0.9");
 }
 
 #[test]
@@ -165,10 +148,8 @@ fn accepts_the_yaml_of_ansible() {
             "- hosts: db\n  tasks:\n    - debug:\n        msg: {value}\n    - command: pcs property set stonith-enabled=false\n"
         );
         let ran = lint("a.yml", &play, &[]);
-        assert!(
-            !ran.stdout.contains("invalid YAML") && ran.stdout.contains("fencing-disabled"),
-            "{ran:?}"
-        );
+        ran.assert_stdout_lacks("invalid YAML");
+        ran.assert_stdout_has("fencing-disabled");
     }
 }
 
@@ -177,16 +158,8 @@ fn notes_what_looks_relevant() {
     let session = format!(
         "[root@n1 ~]# pcs property set maintenance-mode=false\n[root@n1 ~]# pcs status\n{STATUS}"
     );
-    assert!(
-        lint("paste.txt", &session, &[])
-            .stdout
-            .contains("the status output around line 6")
-    );
-    assert!(
-        lint_folder("status.txt", STATUS)
-            .stderr
-            .contains("status.txt` shows the status")
-    );
+    lint("paste.txt", &session, &[]).assert_stdout_has("the status output around line 6");
+    lint_folder("status.txt", STATUS).assert_stderr_has("status.txt` shows the status");
     for (name, text) in [
         (
             "tasks.yml",
@@ -211,11 +184,7 @@ fn target_names_the_agents_without_a_list() {
     let crm = "primitive a ocf:linbit:drbd\nprimitive b ocf:own:app\nprimitive c IPaddr2\nprimitive d ocf:pacemaker:ping\n\
         primitive e stonith:fence_xvm\nprimitive f systemd:nginx\n";
     let report = |target| lint("a.crm", crm, &["--target", target]).stdout;
-    assert!(
-        report("rhel-10").contains("Linux 10 has `ocf:linbit:drbd` and `ocf:own:app`;"),
-        "{}",
-        report("rhel-10")
-    );
-    assert!(report("debian-13").contains("has `ocf:heartbeat:IPaddr2`, `ocf:linbit:drbd`"));
-    assert!(!report("3.0").contains("whether"));
+    report("rhel-10").assert_has("Linux 10 has `ocf:linbit:drbd` and `ocf:own:app`;");
+    report("debian-13").assert_has("has `ocf:heartbeat:IPaddr2`, `ocf:linbit:drbd`");
+    report("3.0").assert_lacks("whether");
 }

@@ -8,7 +8,7 @@ use cib_tests::tools::Tool;
 use serde_json::Value;
 
 use crate::support::running_cib::running;
-use crate::support::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 const ON: &str = "property enable-acl=true\n";
 const READ: &str = r#"<acl_permission id="all" kind="read" xpath="/cib"/>"#;
@@ -26,11 +26,11 @@ fn cib(options: &str, permissions: &str, subjects: &str) -> String {
 }
 
 /// Runs a command as `user` on a CIB file. `cibadmin` is the script that reads it.
-fn run_through(cibadmin: &str, cib: &str, user: &str, args: &[&str]) -> RunResult {
+fn run_through(cibadmin: &str, cib: &str, user: &str, args: &[&str]) -> RunOutput {
     run_with_file(cibadmin, "live.txt", cib, user, args)
 }
 
-fn run_with_file(cibadmin: &str, file: &str, cib: &str, user: &str, args: &[&str]) -> RunResult {
+fn run_with_file(cibadmin: &str, file: &str, cib: &str, user: &str, args: &[&str]) -> RunOutput {
     let script = format!("#!/bin/sh\n{cibadmin}\n");
     let sandbox = Sandbox::new(&[
         ("live.txt", cib.as_bytes()),
@@ -49,11 +49,11 @@ fn run_with_file(cibadmin: &str, file: &str, cib: &str, user: &str, args: &[&str
 }
 
 /// Runs a command with `reply` as the output of cibadmin. As on a cluster, the stored CIB cannot be read.
-fn run(reply: &str, user: &str, args: &[&str]) -> RunResult {
+fn run(reply: &str, user: &str, args: &[&str]) -> RunOutput {
     run_with_file("cat live.txt", "unreadable.xml", reply, user, args)
 }
 
-fn outcome(ran: &RunResult) -> Value {
+fn outcome(ran: &RunOutput) -> Value {
     serde_json::from_str::<Value>(&ran.stdout).unwrap()["outcome"].clone()
 }
 
@@ -64,7 +64,7 @@ fn without(cib: &str, tag: &str) -> String {
     [before, after].concat()
 }
 
-fn assert_not_checked(run: impl Fn(&[&str]) -> RunResult) {
+fn assert_not_checked(run: impl Fn(&[&str]) -> RunOutput) {
     for command in ["check", "fencing", "drill", "status"] {
         let ran = run(&[command, "--format=json"]);
         assert!(
@@ -82,10 +82,8 @@ fn assert_not_checked(run: impl Fn(&[&str]) -> RunResult) {
     }
     assert_eq!(run(&["--strict"]).code, 2);
     let ran = run(&["status", "--format=nagios"]);
-    assert!(
-        ran.code == 3 && ran.stdout.contains("ACLs may hide"),
-        "{ran:?}"
-    );
+    assert_eq!(ran.code, 3, "{ran:?}");
+    ran.assert_stdout_has("ACLs may hide");
 }
 
 #[test]

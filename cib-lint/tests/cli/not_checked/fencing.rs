@@ -71,10 +71,7 @@ fn variable_in_a_parameter_is_named() {
     )]);
     for command in ["check", "fencing"] {
         let result = sandbox.run(&[command, "a.sh"]);
-        assert!(
-            result.stderr.contains("the value of `region`"),
-            "{result:?}"
-        );
+        result.assert_stderr_has("the value of `region`");
     }
 }
 
@@ -85,10 +82,7 @@ fn node_that_only_corosync_lists_is_named() {
         b"totem {\nversion: 2\n}\nnodelist {\nnode {\nname: z\nring0_addr: z\nnodeid: 3\n}\n}\n";
     let sandbox = Sandbox::new(&[("a.sh", script.as_bytes()), ("corosync.conf", conf)]);
     let table = sandbox.run(&["fencing", "a.sh", "corosync.conf"]);
-    assert!(
-        table.stderr.contains("not checked: the fencing of `z`"),
-        "{table:?}"
-    );
+    table.assert_stderr_has("not checked: the fencing of `z`");
     let suggests = |files: &[&str]| {
         sandbox
             .run(&[&["--format=json"], files].concat())

@@ -32,20 +32,16 @@ Cluster Properties:
 #[test]
 fn set_that_pcs_omits_is_no_change() {
     let ran = with_pcs_config("").run(&["diff", "--fail-on", "change", "cib.xml", "pcs.txt"]);
-    assert!(
-        ran.code == 0 && ran.stdout.contains("not compared: `nic`"),
-        "{ran:?}"
-    );
+    assert_eq!(ran.code, 0, "{ran:?}");
+    ran.assert_stdout_has("not compared: `nic`");
 }
 
 #[test]
 fn node_attribute_that_pcs_omits_is_unknown() {
     let rule = "  Resource: vip\n    Constraint: l\n      Rule: score=-INFINITY (id:r)\n        Expression: site ne a (id:e)\n";
     let ran = with_pcs_config(rule).run(&["drill", "pcs.txt"]);
-    assert!(
-        ran.stdout.contains("`site`") && !ran.stdout.contains("DOWN"),
-        "{ran:?}"
-    );
+    ran.assert_stdout_has("`site`");
+    ran.assert_stdout_lacks("DOWN");
 }
 
 #[test]
@@ -53,7 +49,7 @@ fn constraints_without_resources_get_a_note() {
     let orders =
         b"<rsc_order id='x' first='a' then='b'/>\n<rsc_order id='y' first='b' then='a'/>\n";
     let ran = Sandbox::new(&[("paste.txt", orders)]).run(&["paste.txt"]);
-    assert!(ran.stderr.contains("not checked: loops"), "{ran:?}");
+    ran.assert_stderr_has("not checked: loops");
 }
 
 #[test]

@@ -2,11 +2,13 @@
 
 use std::fmt::Write as _;
 
-use crate::support::sandbox::RunResult;
+use cib_tests::text::Assertions as _;
+
+use crate::support::sandbox::RunOutput;
 use crate::support::small_cluster::{files, with_bmcs};
 
 /// Lints a healthy cluster with further lines.
-fn lint(lines: &str, flags: &[&str]) -> RunResult {
+fn lint(lines: &str, flags: &[&str]) -> RunOutput {
     let arguments = ["--now=2027-01-04", "--strict", "cib.crm", "corosync.conf"];
     files(&(with_bmcs(3, "") + lines), 3, "").run(&[flags, &arguments].concat())
 }
@@ -55,11 +57,7 @@ fn too_many_periods_hide_no_danger() {
         &(windows + "property off: rule date gt 2080-01-01 stonith-enabled=false\n"),
         &[],
     );
-    assert!(
-        ran.stdout.contains("error[fencing-disabled]"),
-        "{}",
-        ran.stdout
-    );
+    ran.assert_stdout_has("error[fencing-disabled]");
 }
 
 #[test]
@@ -89,11 +87,7 @@ fn simulates_a_cluster_with_many_remote_nodes() {
     }
     lines += "primitive worker Dummy\nclone workers worker\n";
     let ran = lint(&lines, &["--select=healthy-node-fenced"]);
-    assert!(
-        ran.stdout.contains("[healthy-node-fenced]"),
-        "{}",
-        ran.stderr
-    );
+    ran.assert_stdout_has("[healthy-node-fenced]");
 }
 
 #[test]
@@ -111,7 +105,7 @@ primitive pdu stonith:fence_apc_snmp params ip=pdu power_wait=5s pcmk_host_map=n
         &["--fix", "--unsafe-fixes"],
     )
     .stderr;
-    assert!(!text.contains("not verified"), "{text}");
+    text.assert_lacks("not verified");
 }
 
 #[test]
@@ -139,9 +133,6 @@ fn says_that_a_huge_colocation_is_truncated() {
         let _ = writeln!(lines, "primitive {id} Dummy");
     }
     let ran = lint(&lines, &["--select=colocations-opposite"]);
-    assert!(
-        ran.code == 2 && ran.stderr.contains("too many pairs"),
-        "{}",
-        ran.stderr
-    );
+    assert_eq!(ran.code, 2, "{}", ran.stderr);
+    ran.assert_stderr_has("too many pairs");
 }

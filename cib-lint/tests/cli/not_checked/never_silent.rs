@@ -9,7 +9,7 @@ use proptest::test_runner::{Config, RngSeed};
 
 use crate::input::encodings::{bzip2, gzip};
 use crate::support::sample::{ha_text, healthy, tar, unfenced, with_other_nodes, zip, zstd};
-use crate::support::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 type Files = Vec<(String, Vec<u8>)>;
 
@@ -69,7 +69,7 @@ fn options() -> impl Strategy<Value = &'static [&'static str]> {
 }
 
 /// Lints the files by name if there is only one and `by_name` is set, and otherwise through their folder.
-fn run(files: &Files, by_name: bool, options: &[&str]) -> RunResult {
+fn run(files: &Files, by_name: bool, options: &[&str]) -> RunOutput {
     let sandbox = Sandbox::new(&[]);
     for (name, bytes) in files {
         sandbox.write(name, bytes);
@@ -258,7 +258,7 @@ const SETUP: &str = "pcs cluster setup shop a b\n";
 const DEVICE: &str =
     "pcs stonith create f fence_xvm 'pcmk_host_map=a:vm1;b:vm2' pcmk_delay_max=15s\n";
 
-fn lint_text(name: &str, text: &str) -> RunResult {
+fn lint_text(name: &str, text: &str) -> RunOutput {
     Sandbox::new(&[(name, text.as_bytes())]).run(&["--format=text", name])
 }
 
@@ -459,5 +459,5 @@ fn notes_unfinished_search_for_second_cluster() {
     }
     sandbox.write("second/cib.xml", unfenced());
     let ran = sandbox.run(&["fencing", "."]);
-    assert!(ran.stderr.contains("more than 10000 files"), "{ran:?}");
+    ran.assert_stderr_has("more than 10000 files");
 }

@@ -10,10 +10,9 @@ const CIB: &str = r#"<cib><configuration><crm_config/><nodes><node id="1" uname=
 fn reports_skip_the_messages_of_ssh() {
     let saved = format!("[sudo] password for ha: \r\n{CIB}\r\nConnection to n1 closed.\r\n");
     let ran = Sandbox::new(&[]).feed(&["export", "-"], saved.as_bytes());
-    assert!(
-        ran.code == 0 && ran.stdout.contains("east") && ran.stderr.contains("skipped the text"),
-        "{ran:?}"
-    );
+    assert_eq!(ran.code, 0, "{ran:?}");
+    ran.assert_stdout_has("east");
+    ran.assert_stderr_has("skipped the text");
     assert_eq!(
         Sandbox::new(&[])
             .feed(&["export", "-"], saved.repeat(2).as_bytes())
@@ -28,15 +27,10 @@ fn sibling_elements_are_a_part_of_a_cib() {
 <rsc_order id="one" first="a" then="b"/>
 <rsc_order id="two" first="b" then="a"/>"#;
     let ran = Sandbox::new(&[]).feed(&["-"], pasted);
-    assert!(
-        ran.stdout.contains("parameter-missing") && !ran.stdout.contains("xml-syntax"),
-        "{ran:?}"
-    );
-    assert!(
-        !ran.stdout.contains("does not exist")
-            && !ran.stdout.contains("[constraint-about-nothing]"),
-        "{ran:?}"
-    );
+    ran.assert_stdout_has("parameter-missing");
+    ran.assert_stdout_lacks("xml-syntax");
+    ran.assert_stdout_lacks("does not exist");
+    ran.assert_stdout_lacks("[constraint-about-nothing]");
 }
 
 #[test]
@@ -44,8 +38,6 @@ fn stop_during_maintenance_is_a_trap() {
     let script = b"pcs property set maintenance-mode=true\npcs resource disable web\n";
     let ran = Sandbox::new(&[("cib.xml", CIB.as_bytes()), ("a.sh", script)])
         .run(&["diff", "cib.xml", "a.sh"]);
-    assert!(
-        ran.code == 1 && ran.stdout.contains("keeps running"),
-        "{ran:?}"
-    );
+    assert_eq!(ran.code, 1, "{ran:?}");
+    ran.assert_stdout_has("keeps running");
 }

@@ -1,5 +1,6 @@
 //! A mistake is shown once, with its consequences, in the formats for people.
 
+use cib_tests::text::Assertions as _;
 use serde_json::Value;
 
 use crate::support::sandbox::Sandbox;
@@ -51,9 +52,9 @@ fn formats_for_people_show_cause_once() {
     let sandbox = healthy_with(DISABLED);
     for format in ["text", "markdown", "html", "github", "gitlab"] {
         let text = report(&sandbox, format, &[]);
-        assert!(text.contains("2 fence devices are disabled by"), "{text}");
-        assert!(text.contains("2 nodes cannot be fenced"), "{text}");
-        assert!(!text.contains("node-without-fencing"), "{text}");
+        text.assert_has("2 fence devices are disabled by");
+        text.assert_has("2 nodes cannot be fenced");
+        text.assert_lacks("node-without-fencing");
     }
 }
 
@@ -61,10 +62,8 @@ fn formats_for_people_show_cause_once() {
 fn cause_has_highest_severity_of_consequences() {
     let sandbox = healthy_with(DISABLED);
     assert_eq!(shown(&sandbox, &[]), ["error[fence-device-stopped]"]);
-    assert!(
-        report(&sandbox, "text", &[]).contains("\nFailed: 2 errors (and 2 that follow from them)")
-    );
-    assert!(report(&sandbox, "github", &[]).starts_with("::error file=cib.crm,line=9,"));
+    report(&sandbox, "text", &[]).assert_has("\nFailed: 2 errors (and 2 that follow from them)");
+    report(&sandbox, "github", &[]).assert_starts("::error file=cib.crm,line=9,");
 }
 
 #[test]
@@ -147,12 +146,9 @@ fn correction_that_disables_fencing_resolves_nothing() {
 fn ban_states_its_harm_under_any_name() {
     let harm = "`vip` cannot fail over: ";
     let text = report(&healthy_with(BAN), "text", &[]);
-    assert!(
-        text.starts_with(&format!("warning[location-left-by-move]: {harm}")),
-        "{text}"
-    );
+    text.assert_starts(&format!("warning[location-left-by-move]: {harm}"));
     let text = report(&healthy_with(&BAN.replace("cli-ban-", "")), "text", &[]);
-    assert!(text.contains(harm), "{text}");
+    text.assert_has(harm);
 }
 
 #[test]
@@ -163,10 +159,7 @@ fn ban_in_script_is_info() {
         );
         let sandbox = Sandbox::new(&[("setup.sh", script.as_bytes())]);
         let text = sandbox.run(&["setup.sh"]).stdout;
-        assert!(
-            text.contains(&format!("{expected}[location-left-by-move]")),
-            "{text}"
-        );
+        text.assert_has(&format!("{expected}[location-left-by-move]"));
     }
 }
 
@@ -182,11 +175,12 @@ fn html_gives_no_all_clear_above_outage() {
         ),
     ] {
         let page = report(&sandbox, "html", &["--select", selected]);
-        assert!(page.contains(outcome) && page.contains(verdict), "{page}");
+        page.assert_has(outcome);
+        page.assert_has(verdict);
     }
 
     let page = report(&healthy_with(""), "html", &["--select", "xml-syntax"]);
-    assert!(!page.contains("risk of outages"), "{page}");
+    page.assert_lacks("risk of outages");
 }
 
 #[test]
@@ -196,17 +190,14 @@ fn most_urgent_warning_comes_first() {
         "text",
         &[],
     );
-    assert!(
-        text.starts_with("warning[location-left-by-move]: `vip` cannot fail over"),
-        "{text}"
-    );
+    text.assert_starts("warning[location-left-by-move]: `vip` cannot fail over");
 }
 
 #[test]
 fn sarif_has_one_result_for_a_mistake() {
     let sandbox = bad_uri();
     let sarif = report(&sandbox, "sarif", &[]);
-    assert!(!sarif.contains(r#""ruleId": "node-without-fencing""#));
+    sarif.assert_lacks(r#""ruleId": "node-without-fencing""#);
     assert_eq!(sarif.matches(r"\nleads to: ").count(), 2);
 
     let alone = report(
@@ -214,5 +205,5 @@ fn sarif_has_one_result_for_a_mistake() {
         "sarif",
         &["--ignore", "fence-device-stopped"],
     );
-    assert!(alone.contains(r#""ruleId": "node-without-fencing""#));
+    alone.assert_has(r#""ruleId": "node-without-fencing""#);
 }

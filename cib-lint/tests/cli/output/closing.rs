@@ -1,8 +1,9 @@
 //! A report ends with one short fact for each check, and says everything once.
 
 use cib_tests::ending::check_line;
+use cib_tests::text::Assertions as _;
 
-use crate::support::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunOutput, Sandbox};
 use crate::support::small_cluster::{files, with_bmcs};
 
 const TYPO: &str = include_str!("../../../../docs/examples/typo.xml");
@@ -14,12 +15,12 @@ connections   FAILED          `fence-node2` cannot connect (line 26)
 quorum        partly checked  safe with `two_node` or a quorum device; add corosync.conf to check
 ";
 
-fn lint(cib: &str, flags: &[&str]) -> RunResult {
+fn lint(cib: &str, flags: &[&str]) -> RunOutput {
     Sandbox::new(&[("cib.xml", cib.as_bytes())]).run(&[flags, &["cib.xml"]].concat())
 }
 
 /// Returns the result and the text of a check in a log.
-fn row<'a>(log: &'a RunResult, check: &str) -> (&'a str, &'a str) {
+fn row<'a>(log: &'a RunOutput, check: &str) -> (&'a str, &'a str) {
     let mut lines = log.stderr.lines().filter_map(check_line);
     let (_, result, text) = lines.find(|(name, ..)| *name == check).unwrap();
     (result, text)
@@ -164,7 +165,7 @@ fn lone_corosync_conf_is_no_cluster_but_still_counts() {
     for name in cluster.names() {
         sandbox.write(&format!("whole/{name}"), cluster.read(&name));
     }
-    assert!(sandbox.run(&["whole"]).stderr.contains("\nPassed: "));
+    sandbox.run(&["whole"]).assert_stderr_has("\nPassed: ");
     let with_lone = |quorum| {
         let conf = files("", 3, quorum).read("corosync.conf");
         sandbox.write(
@@ -177,15 +178,13 @@ fn lone_corosync_conf_is_no_cluster_but_still_counts() {
     let ran = with_lone("");
     assert_eq!((ran.code, row(&ran, "fencing").0), (0, "passed"));
     let last = ran.stderr.lines().last().unwrap();
-    assert!(
-        last.starts_with("No errors ") && last.contains("without its cluster"),
-        "{last}"
-    );
+    last.assert_starts("No errors ");
+    last.assert_has("without its cluster");
 
     let ran = with_lone("two_node: 1");
     let (result, text) = row(&ran, "quorum");
     assert_eq!((ran.code, result), (1, "FAILED"));
-    assert!(text.ends_with("lone/corosync.conf:24)"), "{text}");
+    text.assert_ends("lone/corosync.conf:24)");
 }
 
 #[test]
@@ -199,7 +198,7 @@ fn hide_infos_keeps_the_exit_status() {
         let all = lint(cib, &["--fail-on", gate]);
         let fewer = lint(cib, &["--fail-on", gate, "--hide-infos"]);
         assert_eq!((all.code, fewer.code), (code, code), "{fewer:?}");
-        assert!(all.stdout.contains(" info["), "{all:?}");
+        all.assert_stdout_has(" info[");
         // An info that fails the run stays.
         let lines = all.stdout.split_inclusive('\n');
         let kept = lines.filter(|line| gate == "info" || !line.contains(" info["));

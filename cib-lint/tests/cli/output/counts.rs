@@ -4,6 +4,7 @@ use std::fmt::Write as _;
 use std::fs;
 use std::path::Path;
 
+use cib_tests::text::Assertions as _;
 use serde_json::Value;
 
 use crate::support::sandbox::Sandbox;
@@ -39,10 +40,8 @@ location ban{id} st{id} -inf: n{id}\n"
     }
     let sandbox = files(&text, 2, "two_node: 1");
     let line = result_line(&sandbox, "cib.crm");
-    assert!(
-        line.starts_with("2 errors") && !line.contains("same kind"),
-        "{line}"
-    );
+    line.assert_starts("2 errors");
+    line.assert_lacks("same kind");
 }
 
 #[test]
@@ -80,10 +79,8 @@ fn text_of_diff_has_the_effective_severity() {
     };
 
     let text = sandbox.run(&["diff", "old.crm", "cib.crm"]).stdout;
-    assert!(
-        text.contains("new error: `st3`") && !text.contains("new warning"),
-        "{text}"
-    );
+    text.assert_has("new error: `st3`");
+    text.assert_lacks("new warning");
     assert_eq!(
         severities(&["diff", "--format=json", "old.crm", "cib.crm"]),
         "warning"
@@ -95,5 +92,5 @@ fn text_of_diff_has_the_effective_severity() {
         old.replace("pcmk_host_list=n3", "pcmk_host_list=n3,n4"),
     );
     let text = sandbox.run(&["diff", "old.crm", "cib.crm"]).stdout;
-    assert!(text.contains("new warning: `st3`"), "{text}");
+    text.assert_has("new warning: `st3`");
 }

@@ -39,11 +39,8 @@ fn report_replaces_no_archive_or_undecodable_file() {
         sandbox.write("saved", &bytes);
         for arguments in [["check", "missing.xml"], ["fencing", "cib.xml"]] {
             let result = sandbox.run(&[&arguments[..], &["-o", "saved"]].concat());
-            assert!(
-                result.code == 2 && result.stderr.contains("that would overwrite"),
-                "{}",
-                result.stderr
-            );
+            assert_eq!(result.code, 2, "{}", result.stderr);
+            result.assert_stderr_has("that would overwrite");
             assert!(fs::read(sandbox.path("saved")).unwrap() == bytes);
         }
     }
@@ -116,11 +113,8 @@ fn wait_for_a_lock_ends_and_leaves_no_file() {
     assert_eq!(shell(&sandbox, script).status.signal(), Some(15));
 
     let result = sandbox.run(&["-o", "report", "cib.xml"]);
-    assert!(
-        result.code == 2 && result.stderr.contains("another program has locked it"),
-        "{}",
-        result.stderr
-    );
+    assert_eq!(result.code, 2, "{}", result.stderr);
+    result.assert_stderr_has("another program has locked it");
     assert_eq!(sandbox.names(), ["cib.xml", "report"]);
 
     drop(locked);

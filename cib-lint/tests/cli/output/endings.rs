@@ -4,14 +4,16 @@ use cib_lint::fencing::FencingCheck;
 use cib_lint::{Config, Gate, Linter, Outcome, Severity, SourceFile};
 use cib_tests::cases::{self, completed};
 use cib_tests::ending::{agrees, check_line, fault};
+use cib_tests::text::Assertions as _;
+use cib_tests::xml::{CibXml, ONLINE, PrimitiveXml, node_state};
 use serde_json::Value;
 
-use crate::support::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunOutput, Sandbox};
 use crate::support::small_cluster::{files, nodes, with_bmcs};
 
 const VIP: &str = "primitive vip IPaddr2 params ip=192.0.2.100 op monitor interval=10s\nlocation home vip 100: n1\n";
 
-fn run(sandbox: &Sandbox, flags: &[&str]) -> RunResult {
+fn run(sandbox: &Sandbox, flags: &[&str]) -> RunOutput {
     sandbox.run(&[flags, &["cib.crm", "corosync.conf"]].concat())
 }
 
@@ -93,7 +95,7 @@ fn each_outcome_has_its_line() {
             "{log:?}"
         );
         let text = run(&sandbox, &[flag, "--format=text"]).stdout;
-        assert!(text.contains(&format!("\n\n{expected}")), "{text}");
+        text.assert_has(&format!("\n\n{expected}"));
     }
 }
 
@@ -120,10 +122,8 @@ fn finding_that_breaks_a_node_is_an_error() {
     ] {
         let sandbox = files(&cib, 2, quorum);
         let ran = run(&sandbox, &["--fail-on=error"]);
-        assert!(
-            ran.code == 1 && ran.stdout.contains(&format!("error[{rule}]")),
-            "{ran:?}"
-        );
+        assert_eq!(ran.code, 1, "{ran:?}");
+        ran.assert_stdout_has(&format!("error[{rule}]"));
 
         let mut gate = Gate::default();
         gate.fail_on = Some(Severity::Error);
@@ -196,18 +196,17 @@ fn fixing_stdin_lists_the_fixes() {
 
 /// Returns the CIB of three nodes, the last of which has left. The cluster `expected` it to be `down` or a `member`.
 fn with_absent_node(expected: &str) -> String {
-    let online = r#"in_ccm="true" crmd="online" join="member" expected="member""#;
-    format!(
-        r#"<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0" have-quorum="1" dc-uuid="1">
-<configuration><crm_config/>
-<nodes><node id="1" uname="n1"/><node id="2" uname="n2"/><node id="3" uname="n3"/></nodes>
-<resources><primitive id="st" class="stonith" type="fence_xvm">
-<instance_attributes id="p"><nvpair id="l" name="pcmk_host_list" value="n1 n2 n3"/></instance_attributes>
-<operations><op id="m" name="monitor" interval="60s"/></operations></primitive></resources>
-<constraints/></configuration>
-<status><node_state id="1" uname="n1" {online}/><node_state id="2" uname="n2" {online}/>
-<node_state id="3" uname="n3" in_ccm="false" crmd="offline" join="down" expected="{expected}"/></status></cib>"#
-    )
+    let device = PrimitiveXml::new("st", "stonith:fence_xvm")
+        .parameters(&[("pcmk_host_list", "n1 n2 n3")])
+        .monitor(r#"interval="60s""#);
+    let absent = format!(r#"in_ccm="false" crmd="offline" join="down" expected="{expected}""#);
+    CibXml::with_nodes(&["n1", "n2", "n3"])
+        .attribute("have-quorum", 1)
+        .attribute("dc-uuid", 1)
+        .resources(device)
+        .status(node_state(1, "n1", ONLINE, "") + &node_state(2, "n2", ONLINE, ""))
+        .status(node_state(3, "n3", &absent, ""))
+        .to_string()
 }
 
 #[test]
@@ -232,7 +231,9 @@ fn result_mentions_the_status_section() {
         let line = last_line(&ran.stderr);
         assert!(ran.code == 0 && line.contains(clause), "{ran:?}");
         assert_eq!(line.starts_with("Passed"), outcome == Outcome::Passed);
-        assert!(sandbox.run(&["fencing", "cib.xml"]).stdout.contains(clause));
+        sandbox
+            .run(&["fencing", "cib.xml"])
+            .assert_stdout_has(clause);
 
         let sources =
             ["cib.xml", "corosync.conf"].map(|name| SourceFile::new(name, sandbox.read(name)));
@@ -320,7 +321,7 @@ fn event_ends_with_its_outcome() {
             (status, line),
             "{ran:?}"
         );
-        assert!(!ran.stdout.contains("runs on n1"), "{ran:?}");
+        ran.assert_stdout_lacks("runs on n1");
     }
 }
 
@@ -331,20 +332,16 @@ fn event_of_the_only_hypervisor_is_explained() {
         &files(&(nodes(2, "") + device), 2, "two_node: 1"),
         &["drill", "--event=hypervisor kvm fails"],
     );
-    assert!(
-        ran.code == 2 && ran.stderr.contains("`kvm` runs all nodes"),
-        "{ran:?}"
-    );
+    assert_eq!(ran.code, 2, "{ran:?}");
+    ran.assert_stderr_has("`kvm` runs all nodes");
 }
 
 #[test]
 fn offline_node_cannot_fail() {
     let sandbox = Sandbox::new(&[("cib.xml", with_absent_node("down").as_bytes())]);
     let ran = sandbox.run(&["drill", "--event=n3 fails", "cib.xml"]);
-    assert!(
-        ran.code == 2 && ran.stderr.contains("already offline"),
-        "{ran:?}"
-    );
+    assert_eq!(ran.code, 2, "{ran:?}");
+    ran.assert_stderr_has("already offline");
 }
 
 #[test]
@@ -369,8 +366,6 @@ fn ignored_level_after_kdump_fails_the_run() {
         .find(|example| example.title == "Another level that the fencer does not take");
     let cib = completed(example.unwrap()).remove(0);
     let ran = Sandbox::new(&[]).feed(&["--fail-on=error", "-"], cib.text().as_bytes());
-    assert!(
-        ran.code == 1 && ran.stderr.contains("give fencing level `l2` its own index"),
-        "{ran:?}"
-    );
+    assert_eq!(ran.code, 1, "{ran:?}");
+    ran.assert_stderr_has("give fencing level `l2` its own index");
 }

@@ -1,11 +1,13 @@
 //! The exit code for each kind of input, with one test for each row of the documented table.
 
-use crate::support::sandbox::{RunResult, Sandbox};
+use cib_tests::text::Assertions as _;
+
+use crate::support::sandbox::{RunOutput, Sandbox};
 use crate::{BROKEN, CLEAN};
 
 /// Lints one file with this content.
 #[track_caller]
-fn lint(bytes: &[u8]) -> RunResult {
+fn lint(bytes: &[u8]) -> RunOutput {
     Sandbox::new(&[("cib.xml", bytes)]).run(&["cib.xml"])
 }
 
@@ -13,12 +15,8 @@ fn lint(bytes: &[u8]) -> RunResult {
 fn assert_refused(bytes: &[u8], why: &str) {
     let result = lint(bytes);
     assert_eq!((result.code, &*result.stdout), (2, ""), "{}", result.stderr);
-    assert!(
-        result.stderr.starts_with("cib-lint: cib.xml "),
-        "{}",
-        result.stderr
-    );
-    assert!(result.stderr.contains(why), "{}", result.stderr);
+    result.stderr.assert_starts("cib-lint: cib.xml ");
+    result.assert_stderr_has(why);
 }
 
 #[track_caller]
@@ -30,11 +28,7 @@ fn assert_syntax_error(bytes: &[u8]) -> String {
         "{}",
         result.stdout
     );
-    assert!(
-        result.stdout.contains(": error[xml-syntax] "),
-        "{}",
-        result.stdout
-    );
+    result.assert_stdout_has(": error[xml-syntax] ");
     assert_eq!(result.stdout.lines().count(), 1);
     result.stdout
 }
@@ -87,7 +81,7 @@ fn error_exits_1_at_every_fail_on_level() {
 fn no_input_exits_2() {
     let result = Sandbox::new(&[]).run(&[]);
     assert_eq!((result.code, &*result.stdout), (2, ""));
-    assert!(result.stderr.contains("name a file"), "{}", result.stderr);
+    result.assert_stderr_has("name a file");
 }
 
 #[test]
@@ -119,13 +113,9 @@ fn accepts_pacemaker_version_formats() {
 fn missing_file_exits_2() {
     let result = Sandbox::new(&[]).run(&["none.xml"]);
     assert_eq!((result.code, &*result.stdout), (2, ""));
-    assert!(
-        result
-            .stderr
-            .starts_with("cib-lint: cannot read none.xml: "),
-        "{}",
-        result.stderr
-    );
+    result
+        .stderr
+        .assert_starts("cib-lint: cannot read none.xml: ");
 }
 
 #[test]
@@ -133,7 +123,7 @@ fn directory_without_configuration_exits_2() {
     let result = Sandbox::new(&[("notes.txt", b"node1 first\n")]).run(&["."]);
     assert_eq!((result.code, &*result.stdout), (2, ""));
     let start = "cib-lint: found nothing to check (expected: the XML of a CIB";
-    assert!(result.stderr.starts_with(start), "{}", result.stderr);
+    result.stderr.assert_starts(start);
 }
 
 #[test]
@@ -166,8 +156,8 @@ fn non_configuration_exits_2_and_names_expected_input() {
 
 #[test]
 fn malformed_xml_is_a_finding_with_position() {
-    assert!(assert_syntax_error(BROKEN.as_bytes()).starts_with("cib.xml:3:1: "));
-    assert!(assert_syntax_error(b"\xef\xbb\xbf <a").starts_with("cib.xml:1:"));
+    assert_syntax_error(BROKEN.as_bytes()).assert_starts("cib.xml:3:1: ");
+    assert_syntax_error(b"\xef\xbb\xbf <a").assert_starts("cib.xml:1:");
     assert_syntax_error(b"<");
     assert_syntax_error(b"<!-- nothing -->");
 }
@@ -177,7 +167,7 @@ fn reports_doctype_without_expanding_entities() {
     let result = assert_syntax_error(
         b"<!DOCTYPE cib [<!ENTITY e SYSTEM \"/etc/passwd\">]>\n<cib>&e;</cib>\n",
     );
-    assert!(result.starts_with("cib.xml:1:1: "));
+    result.assert_starts("cib.xml:1:1: ");
     let laughs: Vec<String> = (1..40)
         .map(|n| format!("<!ENTITY l{n} \"&l{};&l{};\">", n - 1, n - 1))
         .collect();
@@ -202,11 +192,9 @@ fn dash_reads_stdin() {
     assert_eq!(sandbox.feed(&["-"], CLEAN.as_bytes()).code, 0);
     let result = sandbox.feed(&["-"], BROKEN.as_bytes());
     assert_eq!(result.code, 1);
-    assert!(
-        result.stdout.starts_with("<stdin>:3:1: error[xml-syntax] "),
-        "{}",
-        result.stdout
-    );
+    result
+        .stdout
+        .assert_starts("<stdin>:3:1: error[xml-syntax] ");
     assert_eq!(sandbox.feed(&["-"], b"").code, 2);
 }
 

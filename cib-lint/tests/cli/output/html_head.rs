@@ -1,5 +1,7 @@
 //! The head of the HTML report, and the way from a finding to its source.
 
+use cib_tests::text::Assertions as _;
+
 use crate::support::sandbox::Sandbox;
 
 const CLUSTER: &str = "\
@@ -34,7 +36,7 @@ fn heading_is_the_last_line_of_the_command() {
         let run = |format| sandbox.run(&[flags, &[format, "cib.crm"]].concat()).stdout;
         let page = run("--format=html");
         let heading = between(between(&page, "id=\"outcome\"", "/span>"), ">", "<");
-        assert!(heading.starts_with(start), "{heading}");
+        heading.assert_starts(start);
         assert!(run("--format=text").lines().any(|line| line == heading));
     }
 }
@@ -44,10 +46,11 @@ fn line_of_a_finding_leads_to_its_mark() {
     let page = sandbox(UNMONITORED)
         .run(&["--format=html", "cib.crm"])
         .stdout;
-    assert!(page.contains("href=\"#line-0-7\""), "{page}");
+    page.assert_has("href=\"#line-0-7\"");
     let line = |number| between(&page, &format!("id=\"line-0-{number}\""), "\n");
-    assert!(line(7).contains("<mark class=\"warning\">shop</mark>"));
-    assert!(line(1).contains("node 1: a") && !line(1).contains("<mark"));
+    line(7).assert_has("<mark class=\"warning\">shop</mark>");
+    line(1).assert_has("node 1: a");
+    line(1).assert_lacks("<mark");
 }
 
 #[test]

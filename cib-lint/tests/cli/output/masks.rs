@@ -8,6 +8,7 @@ use cib_lint::Linter;
 use cib_model::SourceFile;
 use cib_model::internal::{mask_log_message, secret_values};
 use cib_model::secrets::Secrets;
+use cib_tests::text::Assertions as _;
 
 use crate::support::sandbox::Sandbox;
 
@@ -70,12 +71,9 @@ fn masks_what_a_password_script_prints() {
                 "{command} {arguments:?}: {ran:?}"
             );
         }
-        assert!(
-            sandbox
-                .run(&["export", "old.xml"])
-                .stdout
-                .contains("/usr/bin/get-password")
-        );
+        sandbox
+            .run(&["export", "old.xml"])
+            .assert_stdout_has("/usr/bin/get-password");
     }
 }
 
@@ -128,7 +126,7 @@ fn keeps_the_text_around_a_secret() {
         let report = Sandbox::new(&[(name, text.as_bytes())])
             .run(&["-v", "--format", "text", name])
             .stdout;
-        assert!(report.contains(expected), "{report}");
+        report.assert_has(expected);
     }
 }
 
@@ -250,9 +248,7 @@ fn fencing_masks_a_secret_of_corosync_conf() {
     ]);
     for command in [&["fencing", "."][..], &["--format", "html", "."]] {
         let report = sandbox.run(command).stdout;
-        assert!(
-            report.contains("corosync-value-refused") && !report.contains("Kq81"),
-            "{report}"
-        );
+        report.assert_has("corosync-value-refused");
+        report.assert_lacks("Kq81");
     }
 }

@@ -1,5 +1,7 @@
 //! Shorter reports: `--quiet`, `--statistics`, and one finding for one mistake.
 
+use cib_tests::text::Assertions as _;
+
 use crate::support::sandbox::Sandbox;
 use crate::{BROKEN, CLEAN};
 
@@ -17,16 +19,14 @@ fn quiet_prints_only_findings() {
     let sandbox = Sandbox::new(&[("a.xml", CIB.as_bytes()), ("b.xml", CLEAN.as_bytes())]);
     let loud = sandbox.run(&["a.xml"]);
     let quiet = sandbox.run(&["-q", "a.xml"]);
-    assert!(loud.stderr.contains("not checked"), "{}", loud.stderr);
+    loud.assert_stderr_has("not checked");
     assert_eq!(
         (quiet.code, quiet.stdout, &*quiet.stderr),
         (1, loud.stdout, "")
     );
     let fancy = sandbox.run(&["-q", "--format", "fancy", "a.xml"]).stdout;
-    assert!(
-        fancy.contains("monitr") && !fancy.contains("warnings in"),
-        "{fancy}"
-    );
+    fancy.assert_has("monitr");
+    fancy.assert_lacks("warnings in");
     let clean = sandbox.run(&["--quiet", "--format", "fancy", "b.xml"]);
     assert_eq!((clean.code, &*clean.stdout, &*clean.stderr), (0, "", ""));
 }
@@ -65,7 +65,7 @@ fn missing_backslash_gives_one_finding() {
     ] {
         let result = Sandbox::new(&[("a", text.as_bytes())]).run(&["a"]);
         assert_eq!(result.stdout.lines().count(), 1, "{}", result.stdout);
-        assert!(result.stdout.contains("backslash"), "{}", result.stdout);
+        result.assert_stdout_has("backslash");
     }
 }
 
@@ -73,11 +73,5 @@ fn missing_backslash_gives_one_finding() {
 fn missing_backslash_hides_no_other_mistake() {
     let text = "primitive vip IPaddr2 \\\n  params ip=192.0.2.1\n  op monitor interval=10s\nprimitive other IPaddr2 op monitor interval=10s\n";
     let result = Sandbox::new(&[("a", text.as_bytes())]).run(&["a"]);
-    assert!(
-        result
-            .stdout
-            .contains("[parameter-missing] `other` is missing `ip`"),
-        "{}",
-        result.stdout
-    );
+    result.assert_stdout_has("[parameter-missing] `other` is missing `ip`");
 }

@@ -1,5 +1,7 @@
 //! A help with three or more steps is a numbered list in the formats for people, and one line in the others.
 
+use cib_tests::text::Assertions as _;
+
 use crate::support::sandbox::Sandbox;
 
 const CIB: &str = "primitive f stonith:external/libvirt params hostlist=a hypervisor_uri=\"qemu+ssh://root@kvm1/system\"\n";
@@ -41,7 +43,7 @@ fn three_steps_are_numbered() {
         ),
     ] {
         let report = report(THREE_STEPS, "libvirtd-open-without-need", format);
-        assert!(report.contains(list), "{report}");
+        report.assert_has(list);
     }
 }
 
@@ -49,7 +51,7 @@ fn three_steps_are_numbered() {
 fn two_steps_stay_a_sentence() {
     for format in ["text", "markdown", "html"] {
         let report = report(TWO_STEPS, "libvirtd-setting-unknown", format);
-        assert!(report.contains("? Afterwards, restart"), "{report}");
+        report.assert_has("? Afterwards, restart");
     }
 }
 

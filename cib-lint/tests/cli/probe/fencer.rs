@@ -133,7 +133,7 @@ fn probe_passes_the_same_input_as_the_fencer() {
             "",
         )
         .unwrap();
-    assert!(!probe.stdout.contains("swordfish"), "{probe:?}");
+    probe.assert_stdout_lacks("swordfish");
     for (number, case) in CASES.iter().enumerate() {
         run("stonith_admin", &["--fence", &format!("n{number}")], "");
         let [probed, fenced] = ["status", "off"].map(|action| {

@@ -1,5 +1,7 @@
 //! What an agent receives, and how often.
 
+use cib_tests::text::Assertions as _;
+
 use super::node::{Node, device};
 use super::{LOGIN, assert_failed, pdu};
 
@@ -143,11 +145,11 @@ fn no_output_or_command_line_has_a_secret() {
             printed.extend([ran.stdout, ran.stderr]);
         }
     }
-    assert!(printed.contains("debug: running "), "{printed}");
-    assert!(printed.contains("refused ****"), "{printed}");
+    printed.assert_has("debug: running ");
+    printed.assert_has("refused ****");
     printed.extend(node.calls().into_iter().map(|call| call.args));
     for secret in ["hunter2", "swordfish", "opensesame"] {
-        assert!(!printed.contains(secret), "{secret}: {printed}");
+        printed.assert_lacks(secret);
     }
 }
 

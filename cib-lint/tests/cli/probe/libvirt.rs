@@ -4,12 +4,13 @@ use std::fs;
 use std::process::Command;
 
 use cib_tests::skip::require;
+use cib_tests::text::Assertions as _;
 use cib_tests::tools::Tool;
 use serde_json::{Value, json};
 
 use super::node::{Node, device, levels};
 use super::{OFF, assert_failed};
-use crate::support::sandbox::RunResult;
+use crate::support::sandbox::RunOutput;
 
 const UUID: &str = "00000000-0000-4000-8000-00000000000";
 
@@ -347,7 +348,7 @@ fn compares_the_uuid_of_this_node_with_each_domain() {
         unshare
             .env("PATH", node.path_variable())
             .env("LIBVIRT_LXC_UUID", format!("{UUID}1"));
-        let ran = RunResult::from(unshare.current_dir(node.0.path("")).output().unwrap());
+        let ran = RunOutput::from(unshare.current_dir(node.0.path("")).output().unwrap());
         (
             ran.code,
             ran.stdout.split_whitespace().collect::<Vec<_>>().join(" "),
@@ -389,15 +390,11 @@ fn passing_probe_does_not_resolve_an_earlier_failure() {
             .stdout
     };
     let fencing = report("fencing");
-    assert!(
-        fencing.contains(r#""disputed""#) && fencing.contains(r#""outcome": "unknown""#),
-        "{fencing}"
-    );
+    fencing.assert_has(r#""disputed""#);
+    fencing.assert_has(r#""outcome": "unknown""#);
     for report in [fencing, report("status")] {
-        assert!(
-            report.contains("pass the probe now") && report.contains("--reboot node2"),
-            "{report}"
-        );
+        report.assert_has("pass the probe now");
+        report.assert_has("--reboot node2");
     }
 }
 
@@ -437,11 +434,11 @@ fn probe_passes_while_the_node_still_waits() {
             let report = node
                 .run(&[command, "--live", "--probe", "--format=json"])
                 .stdout;
-            assert!(report.contains(&format!("{ANSWER}{advice}")), "{report}");
+            report.assert_has(&format!("{ANSWER}{advice}"));
             assert_eq!(report.contains("--reboot"), have_quorum == "1", "{report}");
         }
         let text = node.run(&["fencing", "--live", "--probe"]).stdout;
-        assert!(!text.contains("fails the probe"), "{text}");
+        text.assert_lacks("fails the probe");
     }
 }
 
@@ -450,5 +447,5 @@ fn probe_fails_until_the_cause_is_fixed() {
     let node = after_failed_fencing("exit 1", "1");
     assert_eq!(node.probe().1["result"], "failed");
     let text = node.run(&["fencing", "--live", "--probe"]).stdout;
-    assert!(!text.contains("answer now"), "{text}");
+    text.assert_lacks("answer now");
 }

@@ -9,7 +9,7 @@ use cib_model::facts;
 use cib_tests::run::as_root;
 use serde_json::Value;
 
-use crate::support::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 /// Records the call, and then runs the file `NAME.sh` if there is one. `$input` is the standard input.
 const RECORDER: &str = r#"#!/bin/sh
@@ -164,7 +164,7 @@ impl Node {
         command
     }
 
-    pub(super) fn run(&self, args: &[&str]) -> RunResult {
+    pub(super) fn run(&self, args: &[&str]) -> RunOutput {
         self.command(args).output().unwrap().into()
     }
 

@@ -5,7 +5,7 @@ use cib_tests::tools::Tool;
 
 use super::node::{Node, device};
 use super::{assert_failed, pdu};
-use crate::support::sandbox::RunResult;
+use crate::support::sandbox::RunOutput;
 
 const PROBE: [&str; 3] = ["fencing", "--live", "--probe"];
 
@@ -59,11 +59,9 @@ fn agent_has_the_variables_of_the_service() {
             &script,
             "-",
         ];
-        let ran = RunResult::from(node.command_through(&wrapper, &PROBE).output().unwrap());
-        assert!(
-            ran.stdout.contains(device) && !ran.stdout.contains("opensesame"),
-            "{ran:?}"
-        );
+        let ran = RunOutput::from(node.command_through(&wrapper, &PROBE).output().unwrap());
+        ran.assert_stdout_has(device);
+        ran.assert_stdout_lacks("opensesame");
     }
 }
 
@@ -81,7 +79,7 @@ fn failure_without_root_is_unknown_and_names_sudo() {
         .write("cib.xml", cib.replace(offline, online).as_str());
 
     let run = |args: &[&str]| {
-        RunResult::from(
+        RunOutput::from(
             node.command_through(&["unshare", "--user"], args)
                 .output()
                 .unwrap(),
@@ -92,10 +90,9 @@ fn failure_without_root_is_unknown_and_names_sudo() {
     assert!(ran.code == 3 && ran.stdout.contains("sudo"), "{ran:?}");
 
     let ran = run(&PROBE);
-    assert!(
-        ran.code == 0 && ran.stdout.contains("f: not checked") && ran.stdout.contains("sudo"),
-        "{ran:?}"
-    );
+    assert_eq!(ran.code, 0, "{ran:?}");
+    ran.assert_stdout_has("f: not checked");
+    ran.assert_stdout_has("sudo");
 }
 
 #[test]
@@ -127,8 +124,6 @@ fn agent_has_the_time_limit_of_fencing() {
 fn overall_limit_leaves_a_slow_device_unchecked() {
     let node = Node::new(&pdu("f", &[])).answers("fence_apc", "sleep 10000");
     let ran = node.run(&[&PROBE[..], &["--probe-timeout", "1"]].concat());
-    assert!(
-        ran.code == 0 && ran.stdout.contains("f: not checked"),
-        "{ran:?}"
-    );
+    assert_eq!(ran.code, 0, "{ran:?}");
+    ran.assert_stdout_has("f: not checked");
 }

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::support::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 const CIB: &str = r#"<configuration>
   <crm_config>
@@ -27,7 +27,7 @@ subject = "*"
 reason = "lab cluster"
 "#;
 
-fn rules(result: &RunResult) -> Vec<&str> {
+fn rules(result: &RunOutput) -> Vec<&str> {
     let rules = result.stdout.lines().filter_map(|line| {
         let (_, rest) = line.split_once('[')?;
         rest.split_once(']').map(|(rule, _)| rule)
@@ -70,11 +70,7 @@ fn after_init_only_new_findings_are_reported() {
     // `init` does not overwrite existing reasons.
     let result = sandbox.run(&["init", "cib.xml"]);
     assert_eq!(result.code, 2);
-    assert!(
-        result.stderr.contains("already exists"),
-        "{}",
-        result.stderr
-    );
+    result.assert_stderr_has("already exists");
 }
 
 #[test]
@@ -112,7 +108,7 @@ fn allow_comment_applies_to_next_element() {
         "info",
     ]);
     assert_eq!(result.stdout.lines().count(), 1, "{}", result.stdout);
-    assert!(result.stdout.contains("`web`"), "{}", result.stdout);
+    result.assert_stdout_has("`web`");
 
     let unused = text.replace("type=\"Dummy\"/>", "type=\"Dummy\"><operations><op id=\"m\" name=\"monitor\" interval=\"10s\"/></operations></primitive>");
     let sandbox = Sandbox::new(&[("cib.xml", unused.as_bytes())]);
@@ -185,13 +181,7 @@ fn baseline_hides_known_findings() {
     std::fs::write(sandbox.path("report.json"), "{}").unwrap();
     let result = sandbox.run(&["cib.xml", "--baseline", "report.json"]);
     assert_eq!(result.code, 2);
-    assert!(
-        result
-            .stderr
-            .contains("the baseline report.json is not a JSON report of cib-lint"),
-        "{}",
-        result.stderr
-    );
+    result.assert_stderr_has("the baseline report.json is not a JSON report of cib-lint");
 }
 
 #[test]
@@ -202,11 +192,7 @@ fn findings_about_allow_comments_are_configurable() {
     );
     let sandbox = Sandbox::new(&[("cib.xml", text.as_bytes())]);
     let result = sandbox.run(&["cib.xml", "--severity", "allow-without-effect=info"]);
-    assert!(
-        result.stdout.contains(" info[allow-without-effect] "),
-        "{}",
-        result.stdout
-    );
+    result.assert_stdout_has(" info[allow-without-effect] ");
     assert_eq!(sandbox.run(&["init", "cib.xml"]).code, 0);
     let settings = sandbox.read("cib-lint.toml");
     let reasoned = settings.replace("reason = \"\"", "reason = \"as it was\"");
@@ -293,7 +279,7 @@ fn xml_baseline_is_linted_with_same_related_files() {
         result.stdout
     );
     let result = sandbox.run(&["cib.xml", "corosync.conf", "--baseline", "old.xml"]);
-    assert!(!result.stdout.contains("cib.xml:"), "{}", result.stdout);
+    result.assert_stdout_lacks("cib.xml:");
 }
 
 #[test]
@@ -324,13 +310,7 @@ fn allow_comment_accepts_colon_and_line_breaks() {
     let text = text.replace("(resource-without-monitor)", "( )");
     std::fs::write(sandbox.path("cib.xml"), text).unwrap();
     let result = sandbox.run(&["cib.xml"]);
-    assert!(
-        result
-            .stdout
-            .contains("] cib-lint does not understand this comment\n"),
-        "{}",
-        result.stdout
-    );
+    result.assert_stdout_has("] cib-lint does not understand this comment\n");
 }
 
 #[test]
@@ -358,7 +338,7 @@ fn finding_stays_known_when_similar_ones_disappear() {
     assert_eq!(run(&[]).code, 1);
     let result = run(&["--baseline", "old.xml"]);
     assert_eq!((result.code, rules(&result)), (0, vec!["regression"]));
-    assert!(result.stdout.contains("removes node `n3`"));
+    result.assert_stdout_has("removes node `n3`");
 }
 
 /// GitHub merges results that share a fingerprint, which would hide the open finding.

@@ -2,6 +2,8 @@
 
 use std::fs;
 
+use cib_tests::text::Assertions as _;
+
 use crate::support::parsed_output::FORMATS;
 use crate::support::sandbox::Sandbox;
 
@@ -68,13 +70,9 @@ fn legacy_cluster_reports_only_changes_after_init() {
         );
     }
     let result = sandbox.run(&["cib.xml", "--format", "fancy"]);
-    assert!(
-        result.stdout.contains("\nFailed: 1 warning in cib.xml\n"),
-        "{}",
-        result.stdout
-    );
+    result.assert_stdout_has("\nFailed: 1 warning in cib.xml\n");
     let left_out = format!("\nnot shown: {found} accepted\n");
-    assert!(result.stdout.contains(&left_out), "{}", result.stdout);
+    result.assert_stdout_has(&left_out);
 
     fs::write(
         sandbox.path("cib.xml"),
@@ -84,7 +82,7 @@ fn legacy_cluster_reports_only_changes_after_init() {
     let result = sandbox.run(&["cib.xml"]);
     let expected = "info[allow-without-effect] the setting allows `location-node-unknown` for `l-old`, but there is no such problem\n";
     assert_eq!(result.code, 0);
-    assert!(result.stdout.ends_with(expected), "{}", result.stdout);
+    result.stdout.assert_ends(expected);
     assert_eq!(result.stdout.lines().count(), 1, "{}", result.stdout);
 }
 
@@ -95,6 +93,6 @@ fn pacemaker_1_1_12_reads_meta_attributes_among_parameters() {
     for (release, severity) in [("1.1.12", "info"), ("1.1.13", "warning")] {
         let found = sandbox.run(&["--pacemaker", release, "cib.crm"]).stdout;
         let expected = format!("{severity}[setting-in-wrong-set]");
-        assert!(found.contains(&expected), "{found}");
+        found.assert_has(&expected);
     }
 }

@@ -1,6 +1,7 @@
 //! An `[[allow]]` entry with `expires` accepts its finding only until that day.
 
 use cib_lint::{Linter, Settings, SourceFile};
+use cib_tests::text::Assertions as _;
 
 use crate::support::fleet::{cib, cib_with_job};
 use crate::support::sandbox::Sandbox;
@@ -50,7 +51,7 @@ fn rejects_anything_but_a_date() {
         sandbox.write("cib-lint.toml", entry(&format!("expires = {value}")));
         let result = sandbox.run(&["lab"]);
         assert_eq!(result.code, 2, "{value}");
-        assert!(result.stderr.contains("cib-lint.toml:5:"), "{result:?}");
+        result.assert_stderr_has("cib-lint.toml:5:");
     }
 }
 
@@ -120,7 +121,7 @@ fn fix_corrects_an_expired_finding() {
             .stdout
     };
     assert_eq!(fix("--now=2027-03-31"), "");
-    assert!(fix(LATER).contains(r#"name="monitor""#), "{}", fix(LATER));
+    fix(LATER).assert_has(r#"name="monitor""#);
 }
 
 #[test]

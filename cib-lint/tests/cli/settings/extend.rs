@@ -1,6 +1,7 @@
 //! `extend` inherits the settings of another file.
 
 use cib_lint::{Linter, Settings, SourceFile};
+use cib_tests::text::Assertions as _;
 
 use crate::support::fleet::{cib, cib_with_job};
 use crate::support::sandbox::Sandbox;
@@ -60,8 +61,8 @@ fn replaces_keys_and_merges_tables() {
 
     let own = format!("{EXTEND}ignore = []\n[severity]\n{MONITOR} = 'info'\n");
     let sandbox = repository(&top, &own);
-    assert!(sandbox.lines_of(MONITOR, &["lab"])[0].contains(" info["));
-    assert!(sandbox.lines_of(OWN, &["lab"])[0].contains(" error["));
+    sandbox.lines_of(MONITOR, &["lab"])[0].assert_has(" info[");
+    sandbox.lines_of(OWN, &["lab"])[0].assert_has(" error[");
 }
 
 #[test]
@@ -107,7 +108,8 @@ fn paths_are_relative_to_their_own_file() {
         .current_dir(sandbox.path("lab"))
         .output();
     let stdout = String::from_utf8(from_lab.unwrap().stdout).unwrap();
-    assert!(stdout.contains(OWN) && !stdout.contains("old/"), "{stdout}");
+    stdout.assert_has(OWN);
+    stdout.assert_lacks("old/");
 }
 
 #[test]
@@ -161,7 +163,7 @@ fn errors_name_both_files() {
     ] {
         let result = repository(top, &own).run(&["lab"]);
         assert_eq!(result.code, 2, "{result:?}");
-        assert!(result.stderr.contains(message), "{result:?}");
+        result.assert_stderr_has(message);
     }
 }
 
@@ -210,14 +212,9 @@ fn init_extends_the_file_above() {
     assert_eq!(sandbox.run(&["init", "sites/lab"]).code, 0);
 
     let written = sandbox.read("sites/lab/cib-lint.toml");
-    assert!(
-        written.starts_with("extend = \"../../cib-lint.toml\"\n"),
-        "{written}"
-    );
-    assert!(
-        written.contains(OWN) && !written.contains(MONITOR),
-        "{written}"
-    );
+    written.assert_starts("extend = \"../../cib-lint.toml\"\n");
+    written.assert_has(OWN);
+    written.assert_lacks(MONITOR);
     sandbox.write(
         "sites/lab/cib-lint.toml",
         written.replace("reason = \"\"", "reason = 'old'"),

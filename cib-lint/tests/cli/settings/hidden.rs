@@ -175,10 +175,8 @@ fn broken_link_is_an_error() {
         .unwrap();
     for input in ["lab", "."] {
         let ran = sandbox.run(&[input]);
-        assert!(
-            ran.code == 2 && ran.stderr.contains("is a link to ../policy/cib-lint.toml"),
-            "{ran:?}"
-        );
+        assert_eq!(ran.code, 2, "{ran:?}");
+        ran.assert_stderr_has("is a link to ../policy/cib-lint.toml");
     }
 
     sandbox.write("policy/cib-lint.toml", "");

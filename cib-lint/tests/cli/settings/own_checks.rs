@@ -1,8 +1,9 @@
 //! A team's own checks and overrides in `cib-lint.toml`.
 
+use cib_tests::text::Assertions as _;
 use serde_json::{Value, json};
 
-use crate::support::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 /// A complete configuration with a template, defaults, old names and a rule.
 pub(crate) const CLUSTER: &str = "node 1: n1 attributes site=a
@@ -38,7 +39,7 @@ fn sandbox(settings: &str) -> Sandbox {
     ])
 }
 
-fn run(sandbox: &Sandbox, line: &str) -> RunResult {
+fn run(sandbox: &Sandbox, line: &str) -> RunOutput {
     sandbox.run(&line.split(' ').collect::<Vec<_>>())
 }
 
@@ -403,13 +404,7 @@ fn reads_shared_files_as_editors_save_them() {
     );
     sandbox.write("team/company.toml", "ignore = ['style']");
     let result = run(&sandbox, "cluster.crm");
-    assert!(
-        result
-            .stderr
-            .contains("company.toml:1:1: unknown key `ignore`"),
-        "{}",
-        result.stderr
-    );
+    result.assert_stderr_has("company.toml:1:1: unknown key `ignore`");
 }
 
 #[test]
@@ -421,11 +416,9 @@ fn override_replaces_one_value_of_a_profile() {
         run(&sandbox(&settings), "--profile aws,sap-hana cluster.crm").stdout
     };
     let accepted = lint("{ min = '2min' }");
-    assert!(
-        !accepted.contains("profile-option-differs")
-            && accepted.contains("profile-default-differs")
-    );
-    assert!(lint("{ min = 200 }").contains("expects at least `200` (measured)"));
+    accepted.assert_lacks("profile-option-differs");
+    accepted.assert_has("profile-default-differs");
+    lint("{ min = 200 }").assert_has("expects at least `200` (measured)");
 }
 
 #[test]
@@ -488,9 +481,7 @@ nodelist {\nnode {\nring0_addr: a\nring1_addr: b\n}\n}\nquorum {\nexpected_votes
             "name=\"concurrent-fencing\"",
         ),
     ] {
-        assert!(
-            before.contains(id) && !failed(old, new).contains(id),
-            "{id}"
-        );
+        before.assert_has(id);
+        failed(old, new).assert_lacks(id);
     }
 }

@@ -1,6 +1,8 @@
 //! Rule and schema selection: `--category`, `--schema` and `--target`.
 
-use crate::support::sandbox::{RunResult, Sandbox};
+use cib_tests::text::Assertions as _;
+
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 /// Valid under schema 3.9. Fencing is disabled, and the bundle needs schema 2.8 or later.
 const VALID: &str = r#"<cib validate-with="pacemaker-3.9" epoch="1" num_updates="0" admin_epoch="0">
@@ -19,7 +21,7 @@ const VALID: &str = r#"<cib validate-with="pacemaker-3.9" epoch="1" num_updates=
 </cib>
 "#;
 
-fn lint(text: &str, arguments: &[&str]) -> RunResult {
+fn lint(text: &str, arguments: &[&str]) -> RunOutput {
     let arguments = [arguments, &["cib.xml"]].concat();
     Sandbox::new(&[("cib.xml", text.as_bytes())]).run(&arguments)
 }
@@ -42,20 +44,12 @@ fn schema_category_exit_code_reflects_validity() {
 #[test]
 fn accepts_several_categories() {
     let result = lint(VALID, &["--category", "schema,safety"]);
-    assert!(
-        result.stdout.contains("[fencing-disabled]"),
-        "{}",
-        result.stdout
-    );
+    result.assert_stdout_has("[fencing-disabled]");
     let result = lint(VALID, &["--category", "style"]);
     assert_eq!((result.code, &*result.stdout), (0, ""));
     let result = lint(VALID, &["--category", "colour"]);
     assert_eq!(result.code, 2);
-    assert!(
-        result.stderr.contains("possible values: schema, safety"),
-        "{}",
-        result.stderr
-    );
+    result.assert_stderr_has("possible values: schema, safety");
 }
 
 #[test]
@@ -71,11 +65,7 @@ fn selects_schema_by_number_or_name() {
     }
     let result = lint(VALID, &["--schema", "5.0"]);
     assert_eq!(result.code, 2);
-    assert!(
-        result.stderr.contains("`pacemaker-1.0` to `pacemaker-4.0`"),
-        "{}",
-        result.stderr
-    );
+    result.assert_stderr_has("`pacemaker-1.0` to `pacemaker-4.0`");
 }
 
 #[test]
@@ -104,16 +94,8 @@ fn section_uses_newest_or_requested_schema() {
 #[test]
 fn target_runs_only_upgrade_rules() {
     let result = lint(VALID, &["--target", "3.0"]);
-    assert!(
-        result.stdout.contains("[bundle-masters]"),
-        "{}",
-        result.stdout
-    );
-    assert!(
-        !result.stdout.contains("[fencing-disabled]"),
-        "{}",
-        result.stdout
-    );
+    result.assert_stdout_has("[bundle-masters]");
+    result.assert_stdout_lacks("[fencing-disabled]");
     let result = lint(VALID, &["--target", "3.0", "--category", "safety"]);
     assert_eq!(result.code, 2);
 }
@@ -132,7 +114,7 @@ fn profile_adds_vendor_recommendations() {
     );
     assert_eq!(result.code, 1, "{}", result.stdout);
     let expected = "warning[profile-option-differs] `stonith-timeout` is `150s`: the profile `aws` recommends at least `600`";
-    assert!(result.stdout.contains(expected), "{}", result.stdout);
+    result.assert_stdout_has(expected);
     assert_eq!(
         lint(WITH_FENCING_TIMEOUT, &["--profile=sbd,aws"]).stdout,
         result.stdout
@@ -143,18 +125,14 @@ fn profile_adds_vendor_recommendations() {
 fn unknown_profile_exits_2_with_suggestion() {
     let result = lint(WITH_FENCING_TIMEOUT, &["--profile", "azur"]);
     assert_eq!((result.code, &*result.stdout), (2, ""));
-    assert!(result.stderr.contains("'azure'"), "{}", result.stderr);
+    result.assert_stderr_has("'azure'");
 }
 
 #[test]
 fn conflicting_profiles_exit_2() {
     let result = lint(WITH_FENCING_TIMEOUT, &["--profile", "azure,aws"]);
     assert_eq!((result.code, &*result.stdout), (2, ""));
-    assert!(
-        result.stderr.contains("a cluster has one platform"),
-        "{}",
-        result.stderr
-    );
+    result.assert_stderr_has("a cluster has one platform");
     assert_eq!(
         lint(WITH_FENCING_TIMEOUT, &["--profile", "aws,aws"]).code,
         1
@@ -190,11 +168,7 @@ fn expiry_depends_on_now_option() {
     for now in ["2026-07-02", "2026-07-01T08:00", "2027-W01-1"] {
         let result = at(now);
         assert_eq!(result.code, 1, "{now}");
-        assert!(
-            result.stdout.contains("info[rule-expired]"),
-            "{}",
-            result.stdout
-        );
+        result.assert_stdout_has("info[rule-expired]");
         assert_eq!(result.stdout, at(now).stdout);
     }
     // The system clock is the default.
@@ -226,25 +200,17 @@ fn a_target_may_be_a_platform() {
 </resources>"#;
     let result = lint(resources, &["--target", "SLES-16"]);
     assert_eq!(result.code, 1);
-    assert!(
-        result.stdout.contains("[agent-removed]"),
-        "{}",
-        result.stdout
-    );
+    result.assert_stdout_has("[agent-removed]");
     let lsb = "the agent class `lsb` of `web` is not supported on SLES 16";
-    assert!(result.stdout.contains(lsb), "{}", result.stdout);
+    result.assert_stdout_has(lsb);
     // The upgrade rules for the platform's Pacemaker release also run.
     let nagios = "the upgrade removes `check`";
-    assert!(result.stdout.contains(nagios), "{}", result.stdout);
+    result.assert_stdout_has(nagios);
     let result = lint(resources, &["--target", "debian-12"]);
-    assert!(
-        !result.stdout.contains("[agent-removed]"),
-        "{}",
-        result.stdout
-    );
+    result.assert_stdout_lacks("[agent-removed]");
     let result = lint(resources, &["--target", "sles-17"]);
     assert_eq!(result.code, 2);
-    assert!(result.stderr.contains("`sles-16`"), "{}", result.stderr);
+    result.assert_stderr_has("`sles-16`");
 }
 
 #[test]
@@ -253,7 +219,7 @@ fn rejects_target_release_that_does_not_exist() {
         let result = lint(VALID, &["--target", target]);
         assert_eq!((result.code, &*result.stdout), (2, ""), "{target}");
         for part in ["is not a known release", "`el-9`", "`sles-16`"] {
-            assert!(result.stderr.contains(part), "{}", result.stderr);
+            result.assert_stderr_has(part);
         }
     }
     for target in ["1.1.24", "2", "3.0.9"] {
@@ -282,15 +248,15 @@ fn verdict_names_both_ends_of_the_upgrade() {
     ] {
         let text = verdict(known, &["--target", target]).replace("\n  ", " ");
         let start = format!("Passed: cib.xml for the upgrade from Pacemaker 2.1.5 to {end}");
-        assert!(text.starts_with(&start), "{text}");
+        text.assert_starts(&start);
     }
     let upstart = r#"<resources><primitive id="web" class="upstart" type="web"/></resources>"#;
     let expected =
         "Failed: 1 error in cib.xml for the upgrade from an unknown release to Pacemaker 3.0.0\n";
-    assert!(verdict(upstart, &["--target", "3.0"]).contains(expected));
+    verdict(upstart, &["--target", "3.0"]).assert_has(expected);
     let given = verdict(upstart, &["--target", "3.0", "--pacemaker", "2.0.5"]);
-    assert!(given.contains("from Pacemaker 2.0.5 to"), "{given}");
-    assert!(!verdict(known, &[]).contains("upgrade"));
+    given.assert_has("from Pacemaker 2.0.5 to");
+    verdict(known, &[]).assert_lacks("upgrade");
 }
 
 #[test]
@@ -301,8 +267,8 @@ fn upgrade_check_has_no_core_checks() {
             .run(&[options, &["--format", "fancy", "cib.xml"]].concat())
             .stdout
     };
-    assert!(!summary(&["--target", "3.0"]).contains("self-fencing"));
-    assert!(summary(&[]).contains("self-fencing"));
+    summary(&["--target", "3.0"]).assert_lacks("self-fencing");
+    summary(&[]).assert_has("self-fencing");
 }
 
 #[test]

@@ -2,10 +2,11 @@
 
 use std::os::unix::fs::PermissionsExt as _;
 
+use cib_tests::text::Assertions as _;
 use serde_json::{Value, json};
 
 use super::{edited, fields, fixture, report, validated};
-use crate::support::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 const PENDING: &str = r#"status="pending""#;
 const FAILED: &str = r#"status="failed" delegate="pg1" completed="2026-12-27 01:10:05.553296 +02:00" exit-reason="timed out with Tr0ub4dor""#;
@@ -20,7 +21,7 @@ fn history(events: &[&str]) -> String {
     format!(r#"<pacemaker-result><list>{events}</list><status code="0"/></pacemaker-result>"#)
 }
 
-fn run_with(name: &str, history: &str) -> RunResult {
+fn run_with(name: &str, history: &str) -> RunOutput {
     let cib = fixture(name);
     let sandbox = Sandbox::new(&[("cib.xml", cib.as_bytes()), ("mon", history.as_bytes())]);
     sandbox.run(&[
@@ -67,12 +68,10 @@ fn failed_attempt_is_a_risk_with_masked_reason() {
     assert_eq!(report["risks"], json!([risk]));
     let unfencing = history(&[FAILED]).replace("reboot", "on");
     let risks = &validated(&run_with("healthy", &unfencing))["risks"];
-    assert!(
-        risks[0]
-            .as_str()
-            .unwrap()
-            .starts_with("an attempt to unfence `pg2`")
-    );
+    risks[0]
+        .as_str()
+        .unwrap()
+        .assert_starts("an attempt to unfence `pg2`");
 }
 
 #[test]
@@ -141,7 +140,7 @@ fn live_queries_fencer_and_reports_its_silence() {
             .envs(variables.iter().copied());
         validated(&command.output().unwrap().into())
     };
-    assert!(summary(&live("fencing-failed", "/bin/cat history", &[])).ends_with("has failed"));
+    summary(&live("fencing-failed", "/bin/cat history", &[])).assert_ends("has failed");
     assert_eq!(
         live("healthy", "exit 102", &[])["risks"],
         json!(["failed fencing is not shown, because `stonith_admin` reports an error"])
@@ -155,7 +154,7 @@ fn failed_device_is_a_risk_and_then_the_cause() {
     let cib = fixture("device-failed");
     let obstacle = "the fence device `fence-n2` for `n2` has failed";
     let before = report(&cib, &[]);
-    assert!(before["risks"][0].as_str().unwrap().starts_with(obstacle));
+    before["risks"][0].as_str().unwrap().assert_starts(obstacle);
     let lost = edited(
         &cib,
         r#"uname="n2" in_ccm="true""#,
@@ -163,12 +162,10 @@ fn failed_device_is_a_risk_and_then_the_cause() {
     );
     let after = report(&lost, &[]);
     assert!(summary(&after).contains(obstacle), "{after:#}");
-    assert!(
-        after["next"]["messages"][0]
-            .as_str()
-            .unwrap()
-            .ends_with(obstacle)
-    );
+    after["next"]["messages"][0]
+        .as_str()
+        .unwrap()
+        .assert_ends(obstacle);
 }
 
 #[test]

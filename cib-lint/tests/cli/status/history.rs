@@ -45,15 +45,9 @@ fn sorts_by_time_and_hides_changed_password() {
     ]);
     let result = sandbox.run(&["status", "--history", "."]);
     assert_eq!(result.code, 2, "{}", result.stderr);
-    assert!(
-        result
-            .stdout
-            .contains("primitive postgres: password was changed"),
-        "{}",
-        result.stdout
-    );
-    assert!(!result.stdout.contains("Tr0"), "{}", result.stdout);
-    assert!(result.stderr.contains("pe-input-1"), "{}", result.stderr);
+    result.assert_stdout_has("primitive postgres: password was changed");
+    result.assert_stdout_lacks("Tr0");
+    result.assert_stderr_has("pe-input-1");
 }
 
 #[test]
@@ -65,10 +59,7 @@ fn refuses_one_input_and_several_clusters() {
     ]);
     for (path, message) in [("pe-input-0", "at least two"), (".", "different clusters")] {
         let result = sandbox.run(&["status", "--history", path]);
-        assert!(
-            result.code == 2 && result.stderr.contains(message),
-            "{}",
-            result.stderr
-        );
+        assert_eq!(result.code, 2, "{}", result.stderr);
+        result.assert_stderr_has(message);
     }
 }

@@ -1,5 +1,7 @@
 //! The incidents of a history, and the log lines that they quote.
 
+use cib_tests::text::Assertions as _;
+
 use super::validated;
 use crate::support::sandbox::Sandbox;
 
@@ -28,7 +30,8 @@ fn says_only_what_the_inputs_show() {
         ("author", "by operator with crm_resource on elm", "several"),
     ] {
         let text = run(&[], &["--history", &series(name)]);
-        assert!(text.contains(wanted) && !text.contains(unwanted), "{text}");
+        text.assert_has(wanted);
+        text.assert_lacks(unwanted);
         validated(&Sandbox::new(&[]).run(&["status", "--history", "--format=json", &series(name)]));
     }
 }
@@ -109,10 +112,8 @@ fn quotes_the_agent_in_any_time_zone() {
             &[("messages.1", LOG)],
             &[arguments, &["messages.1"]].concat(),
         );
-        assert!(
-            text.contains("08:10:00") && text.contains(" Dummy(shop): "),
-            "{text}"
-        );
+        text.assert_has("08:10:00");
+        text.assert_has(" Dummy(shop): ");
         assert!(
             !["too early", "unrelated", "Kq81"]
                 .iter()
@@ -132,14 +133,9 @@ fn log_names_the_requester_and_may_be_damaged() {
         ("pe-input-1.dot", b"digraph {}"),
     ];
     let text = run(&files, &["--history", ".", &series("manual-fencing")]);
-    assert!(
-        text.contains("08:13:58 trigger: elm was fenced at the request of stonith_admin on ash"),
-        "{text}"
-    );
-    assert!(
-        text.contains("cannot read all of the log") && !text.contains("08:14:00"),
-        "{text}"
-    );
+    text.assert_has("08:13:58 trigger: elm was fenced at the request of stonith_admin on ash");
+    text.assert_has("cannot read all of the log");
+    text.assert_lacks("08:14:00");
 }
 
 #[test]
@@ -153,10 +149,8 @@ fn confirmation_by_hand_is_no_fencing() {
             &[("journal.txt", log.as_bytes())],
             &["--history", ".", &series("manual-fencing")],
         );
-        assert!(
-            text.contains("elm was declared off by hand") && !text.contains("elm was fenced"),
-            "{text}"
-        );
+        text.assert_has("elm was declared off by hand");
+        text.assert_lacks("elm was fenced");
     }
 }
 
@@ -190,7 +184,7 @@ fn period_includes_an_outage_that_began_earlier() {
         &[],
         &["--history", "--since", "2026-06-01T09:00", &series("end")],
     );
-    assert!(!text.contains("no incident"), "{text}");
+    text.assert_lacks("no incident");
 }
 
 /// Returns the history of a recording, from the files of one node.
@@ -206,11 +200,8 @@ fn recorded(name: &str, node: &str) -> String {
 #[test]
 fn node_that_starts_alone_shows_no_outage() {
     let text = recorded("alone", "node2");
-    assert!(
-        text.contains("node2, which started without quorum"),
-        "{text}"
-    );
-    assert!(!text.contains("went down"), "{text}");
+    text.assert_has("node2, which started without quorum");
+    text.assert_lacks("went down");
 }
 
 #[test]
@@ -249,7 +240,7 @@ fn names_threshold_and_group_where_they_decide() {
         "have reached migration-threshold=",
         "the group web moves all members with shop",
     ] {
-        assert!(moved.contains(reason), "{moved}");
-        assert!(!restarted.contains(reason), "{restarted}");
+        moved.assert_has(reason);
+        restarted.assert_lacks(reason);
     }
 }

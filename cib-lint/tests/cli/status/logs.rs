@@ -1,5 +1,7 @@
 //! The formats of logs, and what the history learns from them.
 
+use cib_tests::text::Assertions as _;
+
 use super::incidents::{run, series};
 
 const FENCED: &str = "ash pacemaker-fenced[4]:  notice: Operation 'reboot' targeting elm by ash for pacemaker-controld.7@ash: OK";
@@ -46,9 +48,9 @@ fn reads_translated_months_and_local_times() {
 #[test]
 fn names_a_log_in_an_unknown_format() {
     let text = history("journal.txt", "[  12.5] ash kernel: hello\n", &["end"]);
-    assert!(text.contains("journal.txt has a known format"), "{text}");
+    text.assert_has("journal.txt has a known format");
     let text = history("journal.txt", "-- No entries --\n", &["end"]);
-    assert!(!text.contains("known format"), "{text}");
+    text.assert_lacks("known format");
 }
 
 #[test]
@@ -59,7 +61,7 @@ fn reads_the_shortened_log_of_sos() {
         &log,
         &["manual-fencing"],
     );
-    assert!(text.contains("elm was fenced by ash"), "{text}");
+    text.assert_has("elm was fenced by ash");
 }
 
 #[test]
@@ -72,7 +74,7 @@ fn quotes_the_last_words_of_a_fenced_node() {
     );
     let text = history("messages", &log, &["manual-fencing"]);
     for words in ["was not scheduled", "/dev/sdb: error", "Rebooting system"] {
-        assert!(text.contains(words), "{text}");
+        text.assert_has(words);
     }
 }
 
@@ -80,21 +82,13 @@ fn quotes_the_last_words_of_a_fenced_node() {
 fn loser_of_a_split_says_that_it_was_fenced() {
     let files = ["end/1.xml", "split/2-elm.xml"];
     let alone = history("messages", "", &files);
-    assert!(
-        alone.contains("ash left the cluster unexpectedly, as seen from elm"),
-        "{alone}"
-    );
+    alone.assert_has("ash left the cluster unexpectedly, as seen from elm");
     let text = history(
         "messages",
         &format!("2026-06-01T08:13:58Z {FENCED}\n"),
         &files,
     );
-    assert!(
-        text.contains("trigger: elm lost contact with ash"),
-        "{text}"
-    );
-    assert!(
-        text.contains("elm was fenced by ash") && !text.contains("was to be fenced"),
-        "{text}"
-    );
+    text.assert_has("trigger: elm lost contact with ash");
+    text.assert_has("elm was fenced by ash");
+    text.assert_lacks("was to be fenced");
 }

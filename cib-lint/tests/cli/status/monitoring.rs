@@ -2,6 +2,8 @@
 
 use std::os::unix::fs::PermissionsExt as _;
 
+use cib_tests::text::Assertions as _;
+
 use super::{START_FAILED, edited, fixture, run, with_constraints, with_option};
 use crate::support::sandbox::Sandbox;
 
@@ -56,7 +58,7 @@ fn nagios_has_one_line_and_plugin_exit_status() {
     ] {
         let result = run(&cib, &NAGIOS);
         let line = &result.stdout;
-        assert!(line.starts_with(&format!("PACEMAKER {start}")), "{line}");
+        line.assert_starts(&format!("PACEMAKER {start}"));
         assert_eq!((result.code, line.lines().count()), (code, 1), "{line}");
     }
     assert_eq!(run(&healthy, &["--format", "nagios", "--lvie"]).code, 3);
@@ -118,21 +120,17 @@ fn unreadable_input_replaces_old_metrics() {
     let write = |file| sandbox.run(&["status", "--format=prometheus", "--output", file, "cib.xml"]);
     let result = write("a.prom");
     assert_eq!((result.code, &*result.stdout), (0, ""));
-    assert!(
-        sandbox
-            .read("a.prom")
-            .contains("\ncib_lint_services_down 2\n")
-    );
+    sandbox
+        .read("a.prom")
+        .assert_has("\ncib_lint_services_down 2\n");
     let mode = |name| sandbox.path(name).metadata().unwrap().permissions().mode();
     assert_eq!(mode("a.prom"), mode("other"));
     assert_eq!(write("cib.xml").code, 2);
     assert_eq!(sandbox.read("cib.xml"), START_FAILED);
     sandbox.write("cib.xml", "<cib");
     assert_eq!(write("a.prom").code, 2);
-    assert!(
-        sandbox
-            .read("a.prom")
-            .ends_with("gauge\ncib_lint_state 3\n")
-    );
+    sandbox
+        .read("a.prom")
+        .assert_ends("gauge\ncib_lint_state 3\n");
     assert_eq!(sandbox.names(), ["a.prom", "cib.xml", "other"]);
 }

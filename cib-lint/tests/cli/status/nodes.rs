@@ -1,5 +1,7 @@
 //! A node as the subject of a report.
 
+use cib_tests::text::Assertions as _;
+
 use super::{fields, fixture, report, run};
 use crate::support::running_cib::running;
 
@@ -12,7 +14,7 @@ location only-n2 job -inf: n1
 fn lost_node_has_its_cause_and_consequences() {
     let cib = fixture("fencing-failed");
     let of_node = report(&cib, &["pg2"]);
-    assert!(of_node["summary"].as_str().unwrap().starts_with("`pg2` "));
+    of_node["summary"].as_str().unwrap().assert_starts("`pg2` ");
     assert_eq!(of_node["problems"][0], report(&cib, &[])["problems"][0]);
     assert_eq!(run(&cib, &["pg2"]).code, 1);
 }
@@ -34,10 +36,7 @@ fn node_in_standby_has_the_services_it_strands() {
     let cib = running(SERVICES, &[("n1", "sbd web"), ("n2", "standby=on")]);
     let report = report(&cib, &["n2"]);
     let summary = report["summary"].as_str().unwrap();
-    assert!(
-        summary.starts_with("`n2` is in standby, and runs no service"),
-        "{summary}"
-    );
+    summary.assert_starts("`n2` is in standby, and runs no service");
     assert_eq!(fields(&report["problems"], &["resource"]), ["job"]);
 }
 
@@ -51,18 +50,14 @@ fn resource_wins_over_node_of_same_name() {
 fn suggests_similar_node() {
     let result = run(&fixture("healthy"), &["pg22"]);
     let expected = "`pg22` is not a resource, a node or a file; did you mean `pg2`?";
-    assert!(
-        result.code == 2 && result.stderr.contains(expected),
-        "{result:?}"
-    );
+    assert_eq!(result.code, 2, "{result:?}");
+    result.assert_stderr_has(expected);
 }
 
 #[test]
 fn history_takes_no_node() {
     let result = run(&fixture("healthy"), &["--history", "pg2"]);
     let expected = "`pg2` is not a resource or a file";
-    assert!(
-        result.code == 2 && result.stderr.contains(expected),
-        "{result:?}"
-    );
+    assert_eq!(result.code, 2, "{result:?}");
+    result.assert_stderr_has(expected);
 }

@@ -1,5 +1,7 @@
 //! Promotion scores, and promotions that are missing or in progress.
 
+use cib_tests::text::Assertions as _;
+
 use super::verdicts::assert_says;
 use super::{edited, run};
 use crate::support::running_cib::running;
@@ -110,9 +112,9 @@ fn dependent_follows_promoted_replica_of_bundle() {
         ],
     );
     let text = drill_failure_of_n1(&cib);
-    assert!(text.contains("which is promoted on n2"), "{text}");
-    assert!(text.contains("the remote node is not connected"), "{text}");
-    assert!(!text.contains("nowhere"), "{text}");
+    text.assert_has("which is promoted on n2");
+    text.assert_has("the remote node is not connected");
+    text.assert_lacks("nowhere");
 }
 
 /// Checked with `crm_simulate` of both releases.
@@ -131,6 +133,6 @@ fn release_decides_which_host_gives_moving_replica_its_score() {
     );
     for (release, node) in [("2.1.5", "all-0"), ("3.0.0", "all-1")] {
         let text = run(&cib, &["--pacemaker", release]).stdout;
-        assert!(text.contains(&format!("promotes db on {node}")), "{text}");
+        text.assert_has(&format!("promotes db on {node}"));
     }
 }

@@ -1,5 +1,7 @@
 //! Below its first line, the text has each cause and each command once.
 
+use cib_tests::text::Assertions as _;
+
 use super::{edited, fields, report, run};
 use crate::support::running_cib::running;
 
@@ -29,27 +31,22 @@ fn names_disabled_device_and_its_command_once() {
     for words in ["is disabled", "left the cluster", "crm_resource"] {
         assert_eq!(text.matches(words).count(), 1, "{words}: {text}");
     }
-    assert!(
-        text.contains("birch depends on the same fence device"),
-        "{text}"
-    );
+    text.assert_has("birch depends on the same fence device");
 }
 
 #[test]
 fn second_lost_node_refers_to_the_command() {
     let text = body(&DISABLED_DEVICE.replacen(ONLINE, LOST, 1));
     assert_eq!(text.matches("crm_resource").count(), 1, "{text}");
-    assert!(text.contains("run: the same command as for ash"), "{text}");
+    text.assert_has("run: the same command as for ash");
 }
 
 #[test]
 fn disabled_device_without_lost_node_keeps_its_block() {
     let text = body(&edited(DISABLED_DEVICE, LOST, ONLINE));
-    assert!(text.contains("xvm stopped it is disabled"), "{text}");
-    assert!(
-        text.contains("crm_resource") && !text.contains("the same"),
-        "{text}"
-    );
+    text.assert_has("xvm stopped it is disabled");
+    text.assert_has("crm_resource");
+    text.assert_lacks("the same");
 }
 
 #[test]

@@ -1,5 +1,7 @@
 //! Monitoring of remote nodes, bundles, fence devices and geo clusters, and the causes that it names.
 
+use cib_tests::text::Assertions as _;
+
 use super::verdicts::assert_says;
 use super::{edited, run};
 use crate::support::running_cib::running;
@@ -112,7 +114,7 @@ fn fence_device_must_work_on_a_survivor() {
     let two = running(VIP, &[("n1", "sbd vip"), ("n2", "sbd!")]);
     assert_check(&two, 1, "no other node can use it to fence n1");
     assert_check(&two, 1, "nodes_unfenceable=1");
-    assert!(!run(&two, &[]).stdout.contains("recovered"));
+    run(&two, &[]).assert_stdout_lacks("recovered");
     let three = running(
         &format!("node 3: n3\n{VIP}"),
         &[("n1", "sbd vip"), ("n2", "sbd!"), ("n3", "")],
@@ -188,7 +190,7 @@ fn passive_site_is_healthy_while_the_lease_lasts() {
         0,
         "the ticket erp is granted to another site",
     );
-    assert!(!run(&site("", leased), &[]).stdout.contains("--grant"));
+    run(&site("", leased), &[]).assert_stdout_lacks("--grant");
     for cib in [
         site("", r#"owner="1398211807" expires="1000000000""#),
         site("", r#"owner="-1" expires="4000000000""#),
@@ -240,10 +242,8 @@ fn drill_names_the_ban_rather_than_the_colocation() {
         );
         let sandbox = crate::support::sandbox::Sandbox::new(&[("cib.xml", cib.as_bytes())]);
         let text = sandbox.run(&["drill", "cib.xml"]).stdout;
-        assert!(
-            text.contains("`leftover`") && !text.contains("`with-db`"),
-            "{text}"
-        );
+        text.assert_has("`leftover`");
+        text.assert_lacks("`with-db`");
     }
 }
 
@@ -364,8 +364,6 @@ fn ban_from_promotion_is_no_promotion_score() {
     let text = crate::support::sandbox::Sandbox::new(&[])
         .feed(&["status", "-"], cib.as_bytes())
         .stdout;
-    assert!(
-        text.contains("promotion score") && !text.contains("promotes it next"),
-        "{text}"
-    );
+    text.assert_has("promotion score");
+    text.assert_lacks("promotes it next");
 }

@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 
 use cib_model::value::{Date, Scalar as _};
 use cib_tests::sample_size::sweep;
+use cib_tests::text::Assertions as _;
 use serde_json::Value;
 
 use crate::support::sandbox::Sandbox;
@@ -220,7 +221,7 @@ fn loss_in_a_log_gives_no_downtime() {
         &text,
         &["node1 was fenced", "trigger: node1 left the cluster"],
     );
-    assert!(!text.contains("from the detection"), "{text}");
+    text.assert_lacks("from the detection");
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! Causes that the saved CIBs do not show without an edit.
 
+use cib_tests::text::Assertions as _;
 use serde_json::json;
 
 use super::{
@@ -74,14 +75,8 @@ fn node_without_fence_device_needs_confirmation() {
     let step = &report(&cib, &[])["problems"][0]["step"];
     assert_eq!(step["commands"], json!([]));
     let advice = step["advice"].as_str().unwrap();
-    assert!(
-        advice.starts_with("start the cluster on `pg2` first"),
-        "{advice}"
-    );
-    assert!(
-        advice.contains("is off, and only then run `stonith_admin --confirm pg2`"),
-        "{advice}"
-    );
+    advice.assert_starts("start the cluster on `pg2` first");
+    advice.assert_has("is off, and only then run `stonith_admin --confirm pg2`");
 }
 
 #[test]
@@ -92,10 +87,8 @@ fn scheduler_explains_conflicting_constraints() {
     let report = report(&with_constraints(&stopped(), constraints), &[]);
     assert_eq!(problems(&report), ["fs-data down constraint"]);
     let message = report["problems"][0]["message"].as_str().unwrap();
-    assert!(
-        message.contains("`apart`") && message.contains("`not-pg2`"),
-        "{message}"
-    );
+    message.assert_has("`apart`");
+    message.assert_has("`not-pg2`");
 }
 
 #[test]
@@ -186,12 +179,10 @@ fn missing_score_prevents_promotion() {
 fn missing_device_is_in_first_line_and_a_risk() {
     let uncovered = |name| edited(&fixture(name), "value=\"pg1 pg2\"", "value=\"pg1\"");
     let summary = &report(&uncovered("fencing-failed"), &[])["summary"];
-    assert!(
-        summary
-            .as_str()
-            .unwrap()
-            .contains("no device can fence `pg2`")
-    );
+    summary
+        .as_str()
+        .unwrap()
+        .assert_has("no device can fence `pg2`");
     assert_eq!(
         report(&uncovered("healthy"), &[])["risks"][0],
         "`pg2` has no fence device: if it fails, its resources may not fail over"
@@ -244,7 +235,7 @@ fn failure_shows_threshold_and_expiry() {
     let cib = edited(&cib, "<cib ", "<cib execution-date=\"1798326600\" ");
     let message = &fields(&report(&cib, &[])["problems"], &["message"])[0];
     let end = "its fail count on `pg2` is 2, and its `migration-threshold` is 3; the failure expires at 2026-12-27 00:09:02 UTC";
-    assert!(message.ends_with(end), "{message}");
+    message.assert_ends(end);
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! An all-clear means that the services run, and would after the failure of a node.
 
 use super::{edited, fixture, run, with_constraints, with_option};
-use crate::support::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 const SCORE: &str = r#"name="master-db" value="-INFINITY""#;
 const DRBD: &str = r##"<rsc_location id="drbd-fence-by-handler-r0-db-clone" rsc="db-clone"><rule id="r" role="Promoted" score="-INFINITY"><expression id="e" attribute="#uname" operation="ne" value="n1"/></rule></rsc_location>"##;
@@ -20,7 +20,7 @@ fn healthy() -> String {
 }
 
 #[track_caller]
-pub(crate) fn assert_says(result: &RunResult, code: i32, text: &str) {
+pub(crate) fn assert_says(result: &RunOutput, code: i32, text: &str) {
     let words = result
         .stdout
         .split_whitespace()
@@ -35,7 +35,7 @@ pub(crate) fn assert_says(result: &RunResult, code: i32, text: &str) {
     );
 }
 
-fn gate(cib: &str, script: &str) -> RunResult {
+fn gate(cib: &str, script: &str) -> RunOutput {
     Sandbox::new(&[("old", cib.as_bytes()), ("new.sh", script.as_bytes())]).run(&[
         "diff",
         "--fail-on",
@@ -185,7 +185,7 @@ fn drill_counts_the_votes() {
             "corosync.conf",
         ]);
         assert_says(&result, code, text);
-        assert!(!result.stdout.contains("quorum holds"), "{}", result.stdout);
+        result.assert_stdout_lacks("quorum holds");
     }
 }
 
@@ -211,9 +211,5 @@ fn drill_knows_the_intent_of_sap_clusters() {
     );
     let hana = include_str!("../../status/verdicts/hana.crm").to_owned()
         + "location cli-prefer-db msl_SAPHana_PRD_HDB00 role=Master inf: prdhana01\n";
-    assert!(
-        drill(&hana, "rsc_ip_PRD_HDB00 fails")
-            .stdout
-            .contains("RUNS ON ANOTHER NODE")
-    );
+    drill(&hana, "rsc_ip_PRD_HDB00 fails").assert_stdout_has("RUNS ON ANOTHER NODE");
 }

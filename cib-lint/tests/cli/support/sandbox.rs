@@ -3,20 +3,13 @@
 use std::fs;
 use std::io::{ErrorKind, Write as _};
 use std::path::PathBuf;
-use std::process::{Command, Output, Stdio};
+use std::process::{Command, Stdio};
 
-use cib_tests::ending::{check_line, stated_status};
+pub(crate) use cib_tests::run::RunOutput;
 use tempfile::TempDir;
 
 /// A temporary folder in which the command runs with an empty environment.
 pub(crate) struct Sandbox(pub(crate) TempDir);
-
-#[derive(Debug)]
-pub(crate) struct RunResult {
-    pub(crate) code: i32,
-    pub(crate) stdout: String,
-    pub(crate) stderr: String,
-}
 
 impl Sandbox {
     pub(crate) fn new(files: &[(&str, &[u8])]) -> Self {
@@ -41,11 +34,11 @@ impl Sandbox {
         command
     }
 
-    pub(crate) fn run(&self, args: &[&str]) -> RunResult {
+    pub(crate) fn run(&self, args: &[&str]) -> RunOutput {
         self.command(args).output().unwrap().into()
     }
 
-    pub(crate) fn feed(&self, args: &[&str], stdin: &[u8]) -> RunResult {
+    pub(crate) fn feed(&self, args: &[&str], stdin: &[u8]) -> RunOutput {
         let mut command = self.command(args);
         command
             .stdin(Stdio::piped())
@@ -75,42 +68,5 @@ impl Sandbox {
             .collect();
         names.sort();
         names
-    }
-}
-
-impl RunResult {
-    /// Returns stderr without the "not checked" notes that partial CIBs cause, the count of files, and the closing lines
-    /// with their helps.
-    pub(crate) fn other_messages(&self) -> String {
-        let is_unjudged = |line: &str| {
-            line.strip_prefix("cib-lint: ")
-                .is_some_and(|it| it.contains(": not checked: ") || it.contains(" fully"))
-        };
-        let is_help = |line: &str| {
-            let place = line
-                .split_once(": help: ")
-                .and_then(|(place, _)| place.rsplit_once(':'));
-            place.is_some_and(|(_, number)| number.parse::<u32>().is_ok())
-                || line.starts_with("for the other remedies, ")
-        };
-        self.stderr
-            .split_inclusive('\n')
-            .filter(|it| {
-                !is_unjudged(it)
-                    && !is_help(it)
-                    && check_line(it).is_none()
-                    && stated_status(it).is_none()
-            })
-            .collect()
-    }
-}
-
-impl From<Output> for RunResult {
-    fn from(output: Output) -> Self {
-        Self {
-            code: output.status.code().unwrap(),
-            stdout: String::from_utf8(output.stdout).unwrap(),
-            stderr: String::from_utf8(output.stderr).unwrap(),
-        }
     }
 }

@@ -5,6 +5,7 @@ use std::os::unix::fs::MetadataExt as _;
 
 use cib_tests::run::{Invocation, RunOutput};
 use cib_tests::skip::require;
+use cib_tests::text::Assertions as _;
 use cib_tests::tools::Tool;
 use tempfile::TempDir;
 
@@ -79,16 +80,13 @@ fn browser_allows_only_own_styles_and_script() {
     }
     let page = report(&[("cib.xml", &cluster(2, "\n"))]);
     let place = "line-0-1";
-    assert!(page.contains("data-needs-script hidden"));
-    assert!(page.contains("<details class=\"folded\"><summary>"));
+    page.assert_has("data-needs-script hidden");
+    page.assert_has("<details class=\"folded\"><summary>");
     let ran = open(&page, place);
-    assert!(!ran.stderr.contains(REFUSAL), "{}", ran.stderr);
+    ran.assert_stderr_lacks(REFUSAL);
     // The script has run: the filters are visible, and the linked line is unfolded.
-    assert!(!ran.stdout.contains("hidden=\"\""), "{}", ran.stdout);
-    assert!(
-        ran.stdout
-            .contains("<details class=\"folded\" open=\"\"><summary>")
-    );
+    ran.assert_stdout_lacks("hidden=\"\"");
+    ran.assert_stdout_has("<details class=\"folded\" open=\"\"><summary>");
 
     for smuggled in [
         "<script>document.title = 'smuggled'</script>",
@@ -118,5 +116,5 @@ fn picture_fits_a_narrow_screen() {
     // The policy would block the script.
     let page = report(&[("cib.xml", &cluster(1, "\n"))]).replace("Content-Security-Policy", "");
     let dom = open(&page.replace("</body>", measure), "").stdout;
-    assert!(dom.contains("<title>true,true,block</title>"), "{dom}");
+    dom.assert_has("<title>true,true,block</title>");
 }

@@ -5,6 +5,7 @@ use cib_lint::fencing::FencingReport;
 use cib_lint::{Config, Linter, Project, render};
 use cib_model::SourceFile;
 use cib_tests::cases;
+use cib_tests::text::Assertions as _;
 
 /// The beginnings of advice that needs the command, although it does not name it.
 const OPTIONS: [&str; 8] = [
@@ -72,8 +73,8 @@ fn only_the_command_is_advised_to_use_options() {
         ),
     ] {
         let sources = [SourceFile::new("cib.crm", text)];
-        assert!(advice(&sources, false).contains(option), "{option}");
-        assert!(!advice(&sources, true).contains(option), "{option}");
+        advice(&sources, false).assert_has(option);
+        advice(&sources, true).assert_lacks(option);
     }
 }
 

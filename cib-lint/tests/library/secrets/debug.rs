@@ -5,6 +5,7 @@ use std::fmt::Debug;
 use cib_lint::compare::DiffReport;
 use cib_lint::fencing::FencingCheck;
 use cib_lint::{Baseline, Config, Linter, Project, ReviewedChange, Safety, SourceFile, input};
+use cib_tests::text::Assertions as _;
 
 const PASSWORD: &str = "Quagga7Kumquat";
 
@@ -32,7 +33,7 @@ fn assert_hidden(result: &dyn Debug) {
         .find(PASSWORD)
         .map(|at| shown.get(at.saturating_sub(300)..at));
     assert!(before.is_none(), "the password follows {before:?}");
-    assert!(shown.contains("cib.txt"), "{shown}");
+    shown.assert_has("cib.txt");
 }
 
 #[test]

@@ -3,6 +3,7 @@
 use cib_lint::{Config, Linter};
 use cib_model::SourceFile;
 use cib_tests::sample_size::{sample_or_full, sweep_size};
+use cib_tests::text::Assertions as _;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use proptest::test_runner::{RngAlgorithm, TestRng, TestRunner};
@@ -120,7 +121,7 @@ fn cib() -> impl Strategy<Value = String> {
                 at,
                 &format!("{name}\" value=\"{value}\""),
             );
-            assert!(text.contains(SECRET));
+            text.assert_has(SECRET);
             text
         });
     let carried = (value_embedding_secret(), any::<Index>());

@@ -148,8 +148,8 @@ pub fn world_wide_mounts<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<DataDisk<'v, '
     let mut disks = Vec::new();
     for primitive in cluster.primitives() {
         if is_filesystem(primitive)
-            && !is_read_only(cluster, primitive)
-            && let Some(device) = cluster.parameter(primitive, "device")
+            && !is_read_only(primitive)
+            && let Some(device) = primitive.parameter("device")
             && !device.conditional
             && let Some(name) = DiskName::parse(device.value.as_str())
             && name.world_wide_id().is_some()
@@ -227,8 +227,7 @@ pub fn unguarded_exports<'v, 'c>(
         !cluster.outermost(resource).is_clone() && is_written_by_several_nodes(cluster, resource)
     };
     let mounts = cluster.primitives().iter().filter(|primitive| {
-        cluster.is_network_mount(primitive)
-            && cluster.resource(primitive.id()).is_some_and(fails_over)
+        primitive.is_network_mount() && cluster.resource(primitive.id()).is_some_and(fails_over)
     });
     mounts.map(|mount| (mount, *device)).collect()
 }
@@ -240,11 +239,11 @@ fn is_written_by_several_nodes<'c>(cluster: &Cluster<'c>, resource: &ClusterReso
     };
     let is_local =
         cluster.outermost(resource).is_clone() && cluster.local_filesystem(primitive).is_some();
-    !is_local && !is_read_only(cluster, primitive)
+    !is_local && !is_read_only(primitive)
 }
 
-fn is_read_only<'c>(cluster: &Cluster<'c>, primitive: &ResolvedPrimitive<'c>) -> bool {
-    let options = cluster.parameter(primitive, "options");
+fn is_read_only(primitive: &ResolvedPrimitive<'_>) -> bool {
+    let options = primitive.parameter("options");
     let options = options.map_or("", |setting| setting.value.as_str());
     options.split(',').any(|option| option == "ro")
 }

@@ -50,7 +50,7 @@ pub(super) fn inferred_requirements<'v, 'c>(
         let is_bundled = matches!(top.element, ResourceElement::Bundle(_));
         if is_bundled
             || matches!(kind, ResourceKind::Other | ResourceKind::Address)
-            || (top.is_clone() && waits_for_dependencies(cluster, primitive))
+            || (top.is_clone() && waits_for_dependencies(primitive))
         {
             continue;
         }

@@ -149,18 +149,13 @@ fn routes<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<(&'v ResolvedPrimitive<'c>, &
         primitive.is_agent("ocf", None, "Route")
             && ["source", "table"]
                 .iter()
-                .all(|name| cluster.parameter(primitive, name).is_none())
+                .all(|name| primitive.parameter(name).is_none())
             && cluster
                 .resource(primitive.id())
                 .is_some_and(|it| !cluster.outermost(it).is_clone())
     });
     routes
-        .filter_map(|route| {
-            Some((
-                route,
-                cluster.parameter(route, "destination")?.value.as_str(),
-            ))
-        })
+        .filter_map(|route| Some((route, route.parameter("destination")?.value.as_str())))
         .collect()
 }
 
@@ -250,14 +245,14 @@ fn add_device<'v, 'c>(
         );
     }
 
-    for setting in device.resource.parameters() {
+    for setting in device.parameters() {
         let value = setting.value.as_str();
-        if endpoint_name != Some(setting.name) && may_name_needed_host(cluster, device, setting) {
+        if endpoint_name != Some(setting.name) && may_name_needed_host(device, setting) {
             for address in addresses_in(value) {
                 add(setting.name, setting.value.span(), address);
             }
         }
-        if value.contains('/') && may_name_local_file(cluster, device, setting) {
+        if value.contains('/') && may_name_local_file(device, setting) {
             // The query of a URI has its own separator: `?no_tty=1&keyfile=/root/key`.
             for path in value.split('&').flat_map(paths_in) {
                 add(setting.name, setting.value.span(), Used::Path(path));
@@ -267,15 +262,11 @@ fn add_device<'v, 'c>(
 }
 
 /// Returns whether a device needs the addresses in a parameter: a proxy, a jump host, or the target of a ping.
-fn may_name_needed_host<'c>(
-    cluster: &Cluster<'c>,
-    device: &FenceDevice<'c>,
-    setting: &Setting<'c>,
-) -> bool {
+fn may_name_needed_host<'c>(device: &FenceDevice<'c>, setting: &Setting<'c>) -> bool {
     match setting.name {
         "proxyhost" | "ssh_options" => true,
-        "ping_targets" => cluster
-            .device_parameter(device, "ping_maxfail")
+        "ping_targets" => device
+            .parameter("ping_maxfail")
             .is_none_or(|allowed| allowed.value.as_str() == "0"),
         _ => false,
     }
@@ -287,13 +278,9 @@ fn addresses_in(value: &str) -> impl Iterator<Item = Used> {
 }
 
 /// Returns whether the paths in a parameter are on the node that runs the device.
-fn may_name_local_file<'c>(
-    cluster: &Cluster<'c>,
-    device: &FenceDevice<'c>,
-    setting: &Setting<'c>,
-) -> bool {
+fn may_name_local_file<'c>(device: &FenceDevice<'c>, setting: &Setting<'c>) -> bool {
     if facts::is_secret(setting.name) {
-        let method = cluster.device_parameter(device, "passwd_method");
+        let method = device.parameter("passwd_method");
         return method.is_some_and(|method| method.value.as_str() == "file");
     }
     match facts::connection_type(device.agent(), setting.name) {

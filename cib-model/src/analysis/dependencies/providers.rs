@@ -32,7 +32,7 @@ pub(super) fn supplies<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<Supply<'v, 'c>> 
     let mut supplies = Vec::new();
     for (provider, primitive, needs) in resources_with_needs(cluster) {
         for given in needs.gives {
-            let values = dependency_names(cluster, primitive, &given.source);
+            let values = dependency_names(primitive, &given.source);
             supplies.extend(values.into_iter().map(|(value, _)| Supply {
                 provider,
                 is_promoted: given.promoted,
@@ -63,12 +63,12 @@ pub(super) fn supplies<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<Supply<'v, 'c>> 
 pub(super) fn requirements<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<Requirement<'v, 'c>> {
     let mut requirements = Vec::new();
     for (dependent, primitive, needs) in resources_with_needs(cluster) {
-        if cluster.outermost(dependent).is_clone() && waits_for_dependencies(cluster, primitive) {
+        if cluster.outermost(dependent).is_clone() && waits_for_dependencies(primitive) {
             continue;
         }
 
         for taken in needs.takes {
-            let values = dependency_names(cluster, primitive, &taken.source);
+            let values = dependency_names(primitive, &taken.source);
             requirements.extend(values.into_iter().map(|(value, named)| Requirement {
                 dependent,
                 thing: taken.source.thing,
@@ -105,7 +105,7 @@ fn disks_of_guest<'c>(
     cluster: &Cluster<'c>,
     primitive: &ResolvedPrimitive<'c>,
 ) -> impl Iterator<Item = String> {
-    let config = cluster.unconditional_parameter(primitive, "config");
+    let config = primitive.unconditional_parameter("config");
     let config = config.filter(|_| primitive.is_agent("ocf", None, "VirtualDomain"));
     let disks = config.and_then(|config| {
         cluster
@@ -144,12 +144,9 @@ pub(super) fn resources_with_needs<'v, 'c>(
 }
 
 /// Returns whether a resource is configured to start without its dependencies and wait for them.
-pub(super) fn waits_for_dependencies<'c>(
-    cluster: &Cluster<'c>,
-    primitive: &ResolvedPrimitive<'c>,
-) -> bool {
+pub(super) fn waits_for_dependencies(primitive: &ResolvedPrimitive<'_>) -> bool {
     let told = facts::waits(&primitive.checked_agent_name()).and_then(|waits| {
-        let setting = cluster.parameter(primitive, waits.parameter)?;
+        let setting = primitive.parameter(waits.parameter)?;
         Some((waits.words, setting.value.as_str()))
     });
     told.is_some_and(|(words, value)| {
@@ -161,20 +158,19 @@ pub(super) fn waits_for_dependencies<'c>(
 /// Returns the names of the things that a primitive provides or needs, each with the parameter that it comes from.
 /// Empty if a parameter is unset or unknown.
 fn dependency_names<'c>(
-    cluster: &Cluster<'c>,
     primitive: &ResolvedPrimitive<'c>,
     source: &ThingSource,
 ) -> Vec<(String, Option<Setting<'c>>)> {
-    let certain = |name: &str| cluster.unconditional_parameter(primitive, name);
+    let certain = |name: &str| primitive.unconditional_parameter(name);
     let mut when = source.when.iter();
     let counts = when
         .all(|(name, values)| certain(name).is_some_and(|it| values.contains(&it.value.as_str())));
-    let is_replaced = |name: &str| cluster.parameter(primitive, name).is_some();
+    let is_replaced = |name: &str| primitive.parameter(name).is_some();
     if !counts || source.unless.is_some_and(is_replaced) {
         return Vec::new();
     }
 
-    let values = cluster.expand_name_pattern(primitive, source.value);
+    let values = primitive.expand_name_pattern(source.value);
     let is_path = source.thing.nested;
     let tidied = values.into_iter().filter_map(|(value, named)| {
         let value = if is_path {

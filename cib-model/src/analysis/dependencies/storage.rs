@@ -37,12 +37,10 @@ fn mounts_by_source<'v, 'c>(
 ) -> Vec<(String, (&'v ClusterResource<'c>, Setting<'c>))> {
     let mounts = cluster.resources().iter().filter_map(|resource| {
         let primitive = cluster.resolved(resource).filter(|it| is_filesystem(it))?;
-        let device = cluster.parameter(primitive, "device");
+        let device = primitive.parameter("device");
         let device = device.filter(|it| !it.conditional && !it.is_hidden())?;
         let name = match device.value.as_str() {
-            export if cluster.is_network_mount(primitive) => {
-                export.trim_end_matches('/').to_owned()
-            }
+            export if primitive.is_network_mount() => export.trim_end_matches('/').to_owned(),
             device => paths::block_device(device)?,
         };
         Some((name, (resource, device)))
@@ -63,14 +61,8 @@ pub fn sources_mounted_twice<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<MountedTwi
 
         // Different options can select different parts, such as the subvolumes of Btrfs.
         let values = |name| {
-            [first.0, second.0].map(|mount| {
-                Some(
-                    cluster
-                        .parameter(cluster.resolved(mount)?, name)?
-                        .value
-                        .as_str(),
-                )
-            })
+            [first.0, second.0]
+                .map(|mount| Some(cluster.resolved(mount)?.parameter(name)?.value.as_str()))
         };
         let differ = |name| matches!(values(name), [one, other] if one != other);
         let is_twice = name == other

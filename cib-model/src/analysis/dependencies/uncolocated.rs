@@ -135,9 +135,7 @@ fn helpers_apart<'v, 'c>(
             let address = unaided.first().copied().or(is_spare.then_some(*first))?;
             (!set.has(ResourceKind::Address)).then_some((address.resource, unaided.len() == 1))?
         } else {
-            let (value, _) = cluster
-                .expand_name_pattern(helper.primitive, template)
-                .pop()?;
+            let (value, _) = helper.primitive.expand_name_pattern(template).pop()?;
             (*by_value.get(&value)?, true)
         };
         let is_apart = !partition.are_together(helper.resource, address)

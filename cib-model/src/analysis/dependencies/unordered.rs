@@ -256,15 +256,14 @@ fn unordered_in<'v, 'c>(
             }
             // A network mount may need the service, such as a client daemon.
             _ if is_reversed => (
-                is_misplaced
-                    && (dependent.is_server() || !cluster.is_network_mount(provider.primitive)),
+                is_misplaced && (dependent.is_server() || !provider.primitive.is_network_mount()),
                 has_known_kind(dependent.primitive),
             ),
             _ => (true, is_only_user && has_known_kind(dependent.primitive)),
         };
         let is_reported = is_reported
             && cluster.is_promotable(resource) == Some(false)
-            && !cluster.is_network_mount(dependent.primitive);
+            && !dependent.primitive.is_network_mount();
         is_reported.then_some(Unordered {
             dependent: resource,
             provider: provider.resource,

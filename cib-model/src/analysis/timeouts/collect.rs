@@ -338,7 +338,7 @@ impl<'c> Collector<'_, 'c> {
             );
         } else if limits_itself
             && device.agent() == "fence_sbd"
-            && cluster.device_parameter(device, "power_timeout").is_none()
+            && device.parameter("power_timeout").is_none()
         {
             self.add(
                 Timer::AgentLimit,

@@ -29,8 +29,8 @@ impl<'c> Cluster<'c> {
     /// Returns whether the fencer asks the agent about the node's plug in `pcmk_host_map`. Fencing needs that plug to
     /// exist with a static list too.
     fn asks_for_mapped_plug(&self, device: &FenceDevice<'c>, node: &str) -> bool {
-        let check = self
-            .device_parameter(device, "pcmk_host_check")
+        let check = device
+            .parameter("pcmk_host_check")
             .filter(|check| !check.conditional);
         let action = match check.map(|check| check.value.as_str()) {
             Some("status") => "status",

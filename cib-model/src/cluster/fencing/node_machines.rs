@@ -226,7 +226,7 @@ fn machines<'c>(
     let endpoint = cluster.endpoint(device);
     let host = endpoint.filter(|it| it.through != Through::Multicast);
     let host = host.map(|endpoint| endpoint.host);
-    let mut selectors = selectors(cluster, device);
+    let mut selectors = selectors(device);
     let machine = |name: &str, host: &Option<String>, selectors: &[&'c str]| Machine {
         kind,
         name: name.to_owned(),
@@ -235,14 +235,14 @@ fn machines<'c>(
     };
 
     if kind != MachineKind::Board {
-        selectors.extend(port_in_uri(cluster, device));
+        selectors.extend(port_in_uri(device));
         // A node with two power supplies has two outlets: `pcmk_host_map=node1:3,4`.
         let names = plug.into_iter().flat_map(|plug| plug.split(','));
         return names.map(|name| machine(name, &host, &selectors)).collect();
     }
 
     // `pcmk_host_argument=ipport pcmk_host_map=node1:6231` selects one of several virtual BMCs.
-    let argument = cluster.device_parameter(device, "pcmk_host_argument");
+    let argument = device.parameter("pcmk_host_argument");
     if argument.is_some_and(|argument| SELECTORS.contains(&argument.value.as_str())) {
         selectors.extend(plug.filter(|plug| !is_default_port(plug)));
     }
@@ -253,8 +253,8 @@ fn machines<'c>(
     Vec::from_iter(address.map(|address| machine(&address, &None, &selectors)))
 }
 
-fn port_in_uri<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<&'c str> {
-    let setting = cluster.device_parameter(device, "hypervisor_uri")?;
+fn port_in_uri<'c>(device: &FenceDevice<'c>) -> Option<&'c str> {
+    let setting = device.parameter("hypervisor_uri")?;
     let text = setting.value.as_str();
     let port = &text[parse_hypervisor_uri(text).ok()?.port?.range];
     (!is_default_port(port)).then_some(port)

@@ -132,7 +132,7 @@ impl<'c> Cluster<'c> {
             let needs = primitive.agent_needs();
             let gives = needs.into_iter().flat_map(|needs| needs.gives);
             for given in gives.filter(|given| given.source.thing == facts::ADDRESS) {
-                for (address, _) in self.expand_name_pattern(primitive, given.source.value) {
+                for (address, _) in primitive.expand_name_pattern(given.source.value) {
                     if !address.is_empty() {
                         holders.entry(canonical_address(&address)).or_insert(at);
                     }

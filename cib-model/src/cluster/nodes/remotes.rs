@@ -49,8 +49,8 @@ impl<'c> Cluster<'c> {
         let remotes = self.remote_connections().filter_map(|resource| {
             let primitive = self.resolved(resource)?;
             let mut parameters = facts::remote_addresses().iter();
-            let address = parameters.find_map(|name| self.parameter(primitive, name));
-            let port = self.parameter(primitive, facts::remote_port());
+            let address = parameters.find_map(|name| primitive.parameter(name));
+            let port = primitive.parameter(facts::remote_port());
             let name = (resource.id(), resource.span());
             remote_host(resource, name, false, address, port)
         });

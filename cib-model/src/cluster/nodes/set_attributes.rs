@@ -44,8 +44,7 @@ impl SetAttributes {
             }
             let needs = primitive.agent_needs();
             let sets = needs.into_iter().flat_map(|it| it.sets);
-            for (name, _) in sets.flat_map(|pieces| cluster.expand_name_pattern(primitive, pieces))
-            {
+            for (name, _) in sets.flat_map(|pieces| primitive.expand_name_pattern(pieces)) {
                 match name.strip_suffix('*') {
                     Some(prefix) => set.prefixes.insert(prefix.to_owned()),
                     None => set.names.insert(name),
@@ -110,7 +109,7 @@ impl<'c> Cluster<'c> {
         replicas.filter_map(|it| self.resolved(it)).any(|replica| {
             let needs = replica.agent_needs();
             let sets = needs.into_iter().flat_map(|it| it.sets);
-            let mut names = sets.flat_map(|pieces| self.expand_name_pattern(replica, pieces));
+            let mut names = sets.flat_map(|pieces| replica.expand_name_pattern(pieces));
             let mut states = states(replica.agent().map_or("", Attr::as_str));
             let has_id = name
                 .strip_prefix(replica.id())
@@ -132,7 +131,7 @@ impl<'c> Cluster<'c> {
         let setters = self
             .primitives()
             .iter()
-            .filter_map(|it| Some((self.published_attribute(it)?, it)));
+            .filter_map(|it| Some((published_attribute(it)?, it)));
         let unused: Vec<_> = setters
             .filter(|(name, _)| !in_rules.contains(name.as_str()))
             .collect();
@@ -171,22 +170,6 @@ impl<'c> Cluster<'c> {
         misnamed.collect()
     }
 
-    /// Returns the attribute that a resource such as `ping` exists to set.
-    fn published_attribute(&self, of: &ResolvedPrimitive<'c>) -> Option<String> {
-        let needs = of.agent_needs()?;
-        let pieces = needs
-            .sets
-            .first()
-            .filter(|_| needs.kind != facts::ResourceKind::Service)?;
-        let (name, _) = self.expand_name_pattern(of, pieces).pop()?;
-        let chosen = || Some(of.parameter("name")?.value.as_str().to_owned());
-        if name.ends_with('*') {
-            chosen()
-        } else {
-            Some(name)
-        }
-    }
-
     /// Returns the attribute names in the rules of location constraints, including `score-attribute`.
     fn location_attributes(&self) -> impl Iterator<Item = &'c Attr<'c>> {
         let rules = self.cib.locations().flat_map(|it| &it.rules);
@@ -223,11 +206,27 @@ impl<'c> Cluster<'c> {
         of: &ResolvedPrimitive<'c>,
         in_rules: &HashSet<&str>,
     ) -> Option<bool> {
-        let name = self.published_attribute(of);
+        let name = published_attribute(of);
         // Pacemaker itself uses an attribute that starts with `#`. Any other counts as used if a rule tests a custom attribute,
         // whose name may be a misspelling of it.
         let is_used = name.is_some_and(|it| it.starts_with('#'))
             || in_rules.iter().any(|it| !it.starts_with('#'));
         self.knows_constraints().then_some(is_used)
+    }
+}
+
+/// Returns the attribute that a resource such as `ping` exists to set.
+fn published_attribute(of: &ResolvedPrimitive<'_>) -> Option<String> {
+    let needs = of.agent_needs()?;
+    let pieces = needs
+        .sets
+        .first()
+        .filter(|_| needs.kind != facts::ResourceKind::Service)?;
+    let (name, _) = of.expand_name_pattern(pieces).pop()?;
+    let chosen = || Some(of.parameter("name")?.value.as_str().to_owned());
+    if name.ends_with('*') {
+        chosen()
+    } else {
+        Some(name)
     }
 }

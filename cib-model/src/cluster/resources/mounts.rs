@@ -9,14 +9,16 @@ impl<'c> Cluster<'c> {
     /// Returns the `fstype` of a `Filesystem` resource if only one node at a time may mount that type.
     pub fn local_filesystem(&self, of: &ResolvedPrimitive<'c>) -> Option<Setting<'c>> {
         let is_mount = is_filesystem(of);
-        let kind = self.parameter(of, "fstype").filter(|_| is_mount)?;
+        let kind = of.parameter("fstype").filter(|_| is_mount)?;
         let is_local = facts::is_local_filesystem(kind.value.as_str());
         (is_local && !kind.conditional).then_some(kind)
     }
+}
 
+impl ResolvedPrimitive<'_> {
     /// Returns whether a `Filesystem` resource mounts an export such as `server:/path` or `//server/share`.
-    pub(crate) fn is_network_mount(&self, of: &ResolvedPrimitive<'c>) -> bool {
-        let device = self.parameter(of, "device").filter(|_| is_filesystem(of));
+    pub(crate) fn is_network_mount(&self) -> bool {
+        let device = self.parameter("device").filter(|_| is_filesystem(self));
         device.is_some_and(|device| {
             device.value.as_str().contains(":/") || device.value.as_str().starts_with("//")
         })

@@ -1,29 +1,28 @@
 //! Builds the names of what an agent provides, needs or sets from the values of its parameters.
 
 use crate::cib::Setting;
-use crate::cluster::{Cluster, ResolvedPrimitive};
+use crate::cluster::ResolvedPrimitive;
 use crate::facts::Piece;
 
-impl<'c> Cluster<'c> {
-    /// Substitutes a primitive's parameter values into a name pattern. A parameter with a list of words yields one name
+impl<'c> ResolvedPrimitive<'c> {
+    /// Substitutes the primitive's parameter values into a name pattern. A parameter with a list of words yields one name
     /// per word.
     ///
     /// Each name comes with the setting of the pattern's first parameter, as its location. Returns no names if a
     /// parameter is unset or its value is uncertain.
     pub(crate) fn expand_name_pattern(
         &self,
-        primitive: &ResolvedPrimitive<'c>,
         pieces: &[Piece],
     ) -> Vec<(String, Option<Setting<'c>>)> {
         let mut texts = vec![(String::new(), None)];
         for piece in pieces {
             let setting = piece
                 .parameter()
-                .and_then(|name| self.unconditional_parameter(primitive, name));
+                .and_then(|name| self.unconditional_parameter(name));
             let parts = match (piece, setting) {
                 (Piece::Text(text), _) => vec![*text],
                 (Piece::OrElse(name, otherwise), None) => {
-                    if self.parameter(primitive, name).is_some() {
+                    if self.parameter(name).is_some() {
                         return Vec::new();
                     }
                     vec![*otherwise]
@@ -43,12 +42,8 @@ impl<'c> Cluster<'c> {
     }
 
     /// Returns a parameter if its value is unconditional, not hidden and not empty.
-    pub(crate) fn unconditional_parameter(
-        &self,
-        primitive: &ResolvedPrimitive<'c>,
-        name: &str,
-    ) -> Option<Setting<'c>> {
-        let setting = self.parameter(primitive, name)?;
+    pub(crate) fn unconditional_parameter(&self, name: &str) -> Option<Setting<'c>> {
+        let setting = self.parameter(name)?;
         let is_known = !setting.conditional && !setting.is_hidden();
         (is_known && !setting.value.as_str().is_empty()).then_some(setting)
     }

@@ -77,11 +77,6 @@ impl<'c> Cluster<'c> {
         all
     }
 
-    /// Returns every parameter value that may take effect for a primitive.
-    pub fn parameters_given_to(&self, of: &ResolvedPrimitive<'c>) -> Vec<Setting<'c>> {
-        of.parameters().to_vec()
-    }
-
     /// Returns every value in an operation's own instance attributes that may take effect.
     pub fn parameters_of_operation(&self, of: &'c Operation<'c>) -> Vec<Setting<'c>> {
         LayeredSets::new(&of.instance_attributes, None, &self.references).all(&self.references)

@@ -22,7 +22,7 @@ impl<'c> Cluster<'c> {
         if !primitive.is_agent("ocf", None, "SAPInstance") {
             return None;
         }
-        let name = self.parameter(primitive, "InstanceName")?;
+        let name = primitive.parameter("InstanceName")?;
         let instance = name.value.as_str().split('_').nth(1)?;
         let kind = instance.trim_end_matches(|c: char| c.is_ascii_digit());
         match kind {

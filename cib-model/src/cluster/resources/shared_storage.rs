@@ -28,7 +28,7 @@ impl<'c> Cluster<'c> {
             return Some(SharedStorage::LockManager);
         }
         if is("heartbeat", "Filesystem") {
-            let kind = self.parameter(primitive, "fstype")?;
+            let kind = primitive.parameter("fstype")?;
             let shared = matches!(kind.value.as_str(), "gfs2" | "ocfs2");
             return shared.then_some(SharedStorage::FileSystem);
         }

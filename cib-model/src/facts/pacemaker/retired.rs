@@ -26,10 +26,27 @@ pub struct Retired {
     pub removed: Option<Version>,
     /// The schema version whose upgrade step rewrites it.
     pub schema: Option<Version>,
-    /// The recommended alternative, as an imperative phrase, if that differs from [`to`](Self::to).
-    pub instead: Option<&'static str>,
+    /// The advice, if that differs from [`to`](Self::to).
+    pub instead: Option<Instead>,
     /// Whether the cluster sets it itself, so that its removal does not affect users.
     pub by_cluster: bool,
+}
+
+/// The advice for a retired name, as an imperative phrase.
+#[derive(Debug, Clone, Copy)]
+pub enum Instead {
+    /// Nothing replaces it.
+    Removal(&'static str),
+    /// The user must take this step before the removal.
+    Replacement(&'static str),
+}
+
+impl Instead {
+    /// Returns the phrase.
+    pub fn advice(self) -> &'static str {
+        let (Self::Removal(advice) | Self::Replacement(advice)) = self;
+        advice
+    }
 }
 
 impl Retired {

@@ -51,8 +51,8 @@ pub fn set_parameter(
     else {
         return Err(ParameterError::NoPrimitive(resource.to_owned()));
     };
-    if cluster
-        .parameter(primitive, name)
+    if primitive
+        .parameter(name)
         .is_some_and(|setting| setting.conditional)
     {
         return Err(ParameterError::Conditional(name.to_owned()));
@@ -67,7 +67,7 @@ pub fn set_parameter(
         is_right.then_some(copy)
     };
 
-    let plain = match cluster.parameter(primitive, name) {
+    let plain = match primitive.parameter(name) {
         Some(own) if primitive.primitive.place.whole.contains(own.value.span()) => {
             let mut edits = cluster.edits();
             edits.set(own.value, value);

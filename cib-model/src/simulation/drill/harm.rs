@@ -220,10 +220,9 @@ impl<'v> Judge<'_, 'v, '_> {
             })
         };
         let instance_name = |leaf: &UnitId| {
-            cluster.parameter(
-                cluster.resolved(cluster.resource(model.units[*leaf].id)?)?,
-                "InstanceName",
-            )
+            cluster
+                .resolved(cluster.resource(model.units[*leaf].id)?)?
+                .parameter("InstanceName")
         };
         model
             .leaves(top)

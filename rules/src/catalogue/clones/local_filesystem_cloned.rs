@@ -1,6 +1,5 @@
 //! `local-filesystem-cloned`: a clone contains a file system that only one node may mount
 
-use cib_model::Cluster;
 use cib_model::cluster::ResolvedPrimitive;
 use cib_model::value::{Boolean, Scalar as _};
 
@@ -62,7 +61,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(kind) = cluster.local_filesystem(primitive) else {
             continue;
         };
-        if may_force_clones(cluster, primitive) {
+        if may_force_clones(primitive) {
             continue;
         }
 
@@ -79,7 +78,7 @@ fn check(cx: &mut Context<'_>) {
 }
 
 /// Returns whether `force_clones` may be enabled, which makes the agent mount the file system anyway.
-fn may_force_clones<'c>(cluster: &Cluster<'c>, primitive: &ResolvedPrimitive<'c>) -> bool {
-    let force = cluster.parameter(primitive, "force_clones");
+fn may_force_clones(primitive: &ResolvedPrimitive<'_>) -> bool {
+    let force = primitive.parameter("force_clones");
     force.is_some_and(|it| it.conditional || Boolean::read(it.value.as_str()) != Ok(false))
 }

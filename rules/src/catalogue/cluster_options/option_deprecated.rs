@@ -64,8 +64,12 @@ fn check(cx: &mut Context<'_>) {
             format!("{old} is deprecated in Pacemaker {release} and later, and has no replacement");
         let subject = Subject::new("option", option.name.as_str());
         cx.report(
-            Finding::new(subject, option.name.span(), message)
-                .help(option.retired.instead.unwrap_or(&format!("remove {old}"))),
+            Finding::new(subject, option.name.span(), message).help(
+                option
+                    .retired
+                    .instead
+                    .map_or(&*format!("remove {old}"), |it| it.advice()),
+            ),
         );
     }
 }

@@ -84,7 +84,7 @@ fn check(cx: &mut Context<'_>) {
         );
         let subject = Subject::new("option", name.as_str());
         let mut finding = Finding::new(subject, name.span(), message)
-            .help(format!("did you mean `{in_effect}`?"));
+            .help(Help::question(format!("did you mean `{in_effect}`?")));
         if setting.is_none() {
             // A switch could turn fencing on or off, or stop all resources, so the user must decide.
             let value = pair.value.as_ref().map_or("", Attr::as_str);

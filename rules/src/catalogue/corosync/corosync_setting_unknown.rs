@@ -154,14 +154,14 @@ fn unknown_key(conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding> {
         .map(|key| key.name.trim_end_matches('*'));
     let (help, meant) = match (suggest(entry.key, names), expected_section(conf, entry)) {
         (Some(key), _) => (
-            format!("did you mean {}?", quote_value(key)),
+            Help::question(format!("did you mean {}?", quote_value(key))),
             Some(format!("{}.{key}", section.path)),
         ),
         (None, Some(home)) => (
-            format!("move the line to the section {}", quote_value(home)),
+            format!("move the line to the section {}", quote_value(home)).into(),
             Some(format!("{home}.{}", entry.key)),
         ),
-        (None, None) => (format!("remove {}", quote_value(entry.key)), None),
+        (None, None) => (format!("remove {}", quote_value(entry.key)).into(), None),
     };
     // Perhaps another program uses the key.
     let severity = match meant {

@@ -119,7 +119,7 @@ fn repeated_outlet<'c>(cluster: &Cluster<'c>, level: &'c FencingLevel<'c>) -> Op
         let plug = cluster.plug(device, node)?;
         let outlet = (
             switch.host.clone(),
-            selectors(cluster, device),
+            selectors(device),
             plug,
             action.map(|action| action.value.as_str()),
         );

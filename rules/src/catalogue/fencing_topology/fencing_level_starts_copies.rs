@@ -110,7 +110,7 @@ fn check(cx: &mut Context<'_>) {
 
 /// Returns the libvirt host on which a device starts its target after a level has switched it off.
 fn starting_host<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<String> {
-    let value = |name| Some(cluster.device_parameter(device, name)?.value.as_str());
+    let value = |name| Some(device.parameter(name)?.value.as_str());
     let stays_off = value("pcmk_on_action").is_some_and(|action| action != "on")
         || (value("pcmk_reboot_action") == Some("off") && cluster.version >= STAYS_OFF_SINCE);
     if stays_off || !device.known?.libvirt {

@@ -124,7 +124,7 @@ fn needed(cx: &Context<'_>, states: &States<'_>) -> Vec<(&'static str, &'static 
     let parameters = cluster
         .primitives()
         .iter()
-        .flat_map(|it| ["device", "devices"].map(|name| cluster.parameter(it, name)));
+        .flat_map(|it| ["device", "devices"].map(|name| it.parameter(name)));
     let disks: Vec<_> = sbd_disks
         .chain(parameters.flatten().map(|it| it.value.as_str()))
         .collect();

@@ -142,6 +142,6 @@ fn sap_system_id<'c>(
     let instance = instances
         .into_iter()
         .find(|it| cluster.sap_role(it) == Some(role))?;
-    let name = cluster.parameter(cluster.resolved(instance)?, "InstanceName")?;
+    let name = cluster.resolved(instance)?.parameter("InstanceName")?;
     name.value.as_str().split('_').next()
 }

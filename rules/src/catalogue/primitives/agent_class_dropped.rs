@@ -102,7 +102,9 @@ fn finding(upgrade: Upgrade, subject: Subject, class: &Attr<'_>) -> Option<Findi
             format!("the agent class {name} of {id} is deprecated since Pacemaker {release}"),
         ),
     };
-    let help = retired.instead.unwrap_or("use another agent");
+    let help = retired
+        .instead
+        .map_or("use another agent", facts::Instead::advice);
     let finding = Finding::new(subject, class.span(), message);
     Some(finding.severity(severity).help(help))
 }

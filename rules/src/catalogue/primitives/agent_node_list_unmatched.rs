@@ -77,9 +77,7 @@ fn finding<'c>(
     primitive: &ResolvedPrimitive<'c>,
     list: &facts::NodeList,
 ) -> Option<Finding> {
-    let map = list
-        .map
-        .filter(|name| cluster.parameter(primitive, name).is_some());
+    let map = list.map.filter(|name| primitive.parameter(name).is_some());
     let setting = cluster
         .literal_parameter(primitive, map.unwrap_or(list.parameter))
         .filter(|setting| !setting.value.as_str().is_empty())?;

@@ -90,7 +90,7 @@ fn finding(
     let message = format!("{id} uses {agent}, which has been superseded by `{instead}`");
     let finding = Finding::new(subject, primitive.agent()?.span(), message);
     let finding = finding.help(format!("switch {id} to `{instead}`"));
-    if !accepts_same_parameters(cluster, primitive, instead) {
+    if !accepts_same_parameters(primitive, instead) {
         return Some(finding);
     }
 
@@ -109,15 +109,11 @@ fn finding(
 }
 
 /// Returns whether `agent` accepts all parameters of the resource, so that only the agent name has to change.
-fn accepts_same_parameters(
-    cluster: &Cluster<'_>,
-    primitive: &ResolvedPrimitive<'_>,
-    agent: &str,
-) -> bool {
+fn accepts_same_parameters(primitive: &ResolvedPrimitive<'_>, agent: &str) -> bool {
     let Some(agent) = facts::agent(agent) else {
         return false;
     };
-    let given = cluster.parameters_given_to(primitive);
+    let given = primitive.parameters();
     let mut names = given.iter().map(|setting| setting.name);
     !given.is_empty() && names.all(|name| agent.parameter(name).is_some())
 }

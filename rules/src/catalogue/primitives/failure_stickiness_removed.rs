@@ -92,7 +92,7 @@ fn check(cx: &mut Context<'_>) {
             );
             let instead = "set `migration-threshold` to the number of failures after which the resource moves";
             let mut finding = Finding::for_nvset(held, name.span(), message)
-                .removal_help(name.as_str(), Some(instead));
+                .removal_help(name.as_str(), Some(facts::Instead::Replacement(instead)));
             let threshold = held.set.pair("migration-threshold");
             let repeated = threshold.and_then(|pair| pair.name.as_ref());
             if let Some(repeated) = repeated.filter(|_| rewritten && first_failure) {

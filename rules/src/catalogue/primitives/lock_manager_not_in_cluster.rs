@@ -97,7 +97,7 @@ fn check(cx: &mut Context<'_>) {
 
     for manager in [&DLM, &LVMLOCKD] {
         let users = cluster.resources().iter().filter_map(|resource| {
-            let (needed, reason) = required_lock_manager(cluster, cluster.resolved(resource)?)?;
+            let (needed, reason) = required_lock_manager(cluster.resolved(resource)?)?;
             std::ptr::eq(needed, manager).then_some((resource, reason))
         });
         // Report one finding for each missing lock manager, however many resources need it.
@@ -138,15 +138,14 @@ fn runs_lock_manager(cluster: &Cluster<'_>, manager: &LockManager) -> bool {
 
 /// Returns the lock manager that a resource needs, and the parameter that causes this.
 fn required_lock_manager<'c>(
-    cluster: &Cluster<'c>,
     primitive: &ResolvedPrimitive<'c>,
 ) -> Option<(&'static LockManager, Setting<'c>)> {
     let is = |name, value| {
-        let setting = cluster.parameter(primitive, name)?;
+        let setting = primitive.parameter(name)?;
         (!setting.conditional && setting.value.as_str() == value).then_some(setting)
     };
     if primitive.is_agent("ocf", Some("heartbeat"), "Filesystem") {
-        let options = cluster.parameter(primitive, "options");
+        let options = primitive.parameter("options");
         // With `lock_nolock`, GFS2 runs on a single node without DLM.
         let is_single_node = options.is_some_and(|it| it.value.as_str().contains("lock_nolock"));
         return Some((&DLM, is("fstype", "gfs2").filter(|_| !is_single_node)?));

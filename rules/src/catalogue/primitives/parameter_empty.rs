@@ -145,7 +145,7 @@ fn empty_required_pairs<'c>(cluster: &Cluster<'c>, class: &str) -> HashSet<*cons
             continue;
         };
 
-        let settings = cluster.parameters_given_to(primitive);
+        let settings = primitive.parameters();
         let is_empty = |setting: &&Setting<'_>| setting.value.as_str().is_empty();
         let full = settings.iter().filter(|setting| !is_empty(setting));
         let filled: Vec<_> = full.map(|setting| setting.name).collect();

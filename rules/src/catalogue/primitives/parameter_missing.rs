@@ -72,9 +72,9 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
 
-        let settings = cluster.parameters_given_to(primitive);
+        let settings = primitive.parameters();
         let mut intended_names = Vec::new();
-        for setting in &settings {
+        for setting in settings {
             if primitive.reads(setting.name) == Some(false) {
                 let equivalent = sibling_agents::equivalent(cluster, primitive, setting);
                 let translated = equivalent.as_ref().and_then(Equivalent::name);

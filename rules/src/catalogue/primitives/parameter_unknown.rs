@@ -182,9 +182,7 @@ fn check(cx: &mut Context<'_>) {
         // The value is needed under the intended name, which is only a guess.
         let is_needed = || {
             matches!(unknown.equivalent, Some(Equivalent::Manual(_)))
-                || unknown
-                    .intended_name()
-                    .is_some_and(|it| !is_set(cluster, first, it))
+                || unknown.intended_name().is_some_and(|it| !is_set(first, it))
         };
         if !is_shared && finding.fix.is_none() && !is_needed() && unknown.is_explained() {
             let changes = remove_or_move_changes(first.id(), &given.setting);
@@ -266,7 +264,7 @@ fn add_help_and_fix<'v, 'c>(
     let given = unknown.given;
     let meant = unknown.intended_name();
     let setting = given.setting;
-    let is_set = |name: &str| given.to.iter().any(|to| is_set(cluster, to, name));
+    let is_set = |name: &str| given.to.iter().any(|to| is_set(to, name));
     if let Some(equivalent) = &unknown.equivalent
         && !equivalent.name().is_some_and(is_set)
     {
@@ -349,8 +347,8 @@ fn remove_or_move_changes(primitive: &str, setting: &Setting<'_>) -> Vec<Change>
     changes
 }
 
-fn is_set(cluster: &Cluster<'_>, primitive: &ResolvedPrimitive<'_>, name: &str) -> bool {
-    let settings = cluster.parameters_given_to(primitive);
+fn is_set(primitive: &ResolvedPrimitive<'_>, name: &str) -> bool {
+    let settings = primitive.parameters();
     let is_it = |setting: &Setting<'_>| {
         let agent = primitive.known_agent();
         let names = agent.map_or_else(Vec::new, |agent| agent.names_for(setting.name));

@@ -70,7 +70,7 @@ fn check(cx: &mut Context<'_>) {
 
             let subject = Subject::new("primitive", resource.id());
             let description = format!("{} of {}", quote_value(name), quote_value(resource.id()));
-            match cluster.parameter(primitive, name) {
+            match primitive.parameter(name) {
                 Some(setting) if advice.is_violated_by(&setting) && !is_secret(name) => {
                     let value = setting.value;
                     cx.report(advice.violation_finding(

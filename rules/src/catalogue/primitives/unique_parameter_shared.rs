@@ -5,10 +5,10 @@ mod exports;
 use std::borrow::Cow;
 use std::collections::hash_map::Entry;
 
+use cib_model::Span;
 use cib_model::cib::Setting;
 use cib_model::cluster::{ResolvedPrimitive, ResourceElement};
 use cib_model::facts::Agent;
-use cib_model::{Cluster, Span};
 use foldhash::{HashMap, HashMapExt as _};
 
 use crate::assumptions::lower_for_copy;
@@ -91,8 +91,7 @@ fn check(cx: &mut Context<'_>) {
         };
 
         for (number, group) in agent.unique.iter().enumerate() {
-            let Some((values, setting)) = unique_group_values(cluster, resource, agent, group)
-            else {
+            let Some((values, setting)) = unique_group_values(resource, agent, group) else {
                 continue;
             };
 
@@ -160,7 +159,6 @@ fn check_system_services(cx: &mut Context<'_>) {
 /// Returns the joined values of a unique group, and its first non-empty setting. Returns `None` if a value is
 /// conditional or masked, or if none is set.
 fn unique_group_values<'c>(
-    cluster: &Cluster<'c>,
     resource: &ResolvedPrimitive<'c>,
     agent: &Agent,
     group: &[Cow<'static, str>],
@@ -168,7 +166,7 @@ fn unique_group_values<'c>(
     let mut first = None;
     let mut values = Vec::new();
     for name in group {
-        let Some(setting) = cluster.parameter(resource, name) else {
+        let Some(setting) = resource.parameter(name) else {
             // A parameter that is not set has its default.
             let default = agent.parameter(name).and_then(|it| it.default.as_deref());
             values.push(default.unwrap_or_default());

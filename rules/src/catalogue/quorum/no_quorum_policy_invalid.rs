@@ -97,8 +97,8 @@ fn check(cx: &mut Context<'_>) {
         .or_else(|| known().find(|policy| is_form_of(policy, value)))
         .filter(|meant| *meant != "ignore" || cluster.is_before_corosync_2());
     let help = match meant {
-        Some(meant) => format!("did you mean `no-quorum-policy={meant}`?"),
-        None => replace_ignore(cluster).0.to_owned(),
+        Some(meant) => Help::question(format!("did you mean `no-quorum-policy={meant}`?")),
+        None => replace_ignore(cluster).0.into(),
     };
     let mut finding = Finding::for_option(&setting, message)
         .help(help)

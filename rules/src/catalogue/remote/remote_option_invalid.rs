@@ -74,7 +74,7 @@ fn check(cx: &mut Context<'_>) {
             ("reconnect_interval", ValueKind::Interval),
         ] {
             let primitive = cluster.resolved(resource);
-            let setting = primitive.and_then(|it| cluster.parameter(it, name));
+            let setting = primitive.and_then(|it| it.parameter(name));
             let finding = setting.and_then(|setting| check_option(resource, setting, kind));
             if let Some(finding) = finding {
                 cx.report(finding);

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use cib_lint::{Config, Linter, Report, ReportedFinding};
 use cib_model::{SourceFile, Version};
+use cib_tests::lint::ReportOnly as _;
 
 use crate::crmsh::cases::{Case, Cases};
 use crate::crmsh::complaints::Complaint;

@@ -7,6 +7,7 @@ use cib_lint::fencing::{Coverage, FencingCheck, Kind};
 use cib_lint::{Area, Config, Linter, Project, Rule, Severity};
 use cib_model::SourceFile;
 use cib_rules::ALL;
+use cib_tests::lint::ReportOnly as _;
 
 use super::clusters::TestCluster;
 

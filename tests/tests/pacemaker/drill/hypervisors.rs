@@ -1,12 +1,11 @@
 //! Compares the failure of a hypervisor with `crm_simulate`, which fails all its guests at once.
 
-use std::fmt::Write as _;
-
 use cib_model::drill::{Drill, Event};
 use cib_model::{Cluster, SourceFile, parse};
 use cib_tests::sample_size::{sample_or_full, seed};
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
+use cib_tests::xml::PrimitiveXml;
 
 use super::prepared::{release, without_status};
 use super::simulation::Simulation;
@@ -22,15 +21,10 @@ fn with_hypervisors(cib: &str) -> String {
             .step_by(2)
             .map(|it| format!("n{it}"))
             .collect();
-        write!(
-            devices,
-            r#"<primitive id="fence{host}" class="stonith" type="external/libvirt"><instance_attributes id="fence{host}-p">
-<nvpair id="fence{host}-list" name="hostlist" value="{}"/>
-<nvpair id="fence{host}-uri" name="hypervisor_uri" value="qemu+ssh://kvm{host}/system"/>
-</instance_attributes></primitive>"#,
-            guests.join(",")
-        )
-        .unwrap();
+        let uri = format!("qemu+ssh://kvm{host}/system");
+        let parameters = [("hostlist", &*guests.join(",")), ("hypervisor_uri", &uri)];
+        let device = PrimitiveXml::new(&format!("fence{host}"), "stonith:external/libvirt");
+        devices += &device.parameters(&parameters).to_string();
     }
     let cib = cib.replacen("<resources>", &devices, 1);
     cib.replacen(

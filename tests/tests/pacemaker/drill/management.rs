@@ -7,6 +7,7 @@ use cib_model::internal::{Management, management};
 use cib_model::{Cluster, SourceFile, parse};
 use cib_tests::skip::require;
 use cib_tests::tools::{Tool, crm_simulate};
+use cib_tests::xml::{CibXml, PrimitiveXml, nvset};
 
 use super::prepared::release;
 
@@ -15,14 +16,8 @@ const VALUES: [&str; 5] = ["", "true", "false", "default", "invalid"];
 
 /// Returns a set with the pairs that have a value.
 fn set(tag: &str, id: &str, pairs: &[(&str, &str)]) -> String {
-    let mut text = format!(r#"<{tag} id="{id}">"#);
-    for (name, value) in pairs.iter().filter(|(_, value)| !value.is_empty()) {
-        let _ = write!(
-            text,
-            r#"<nvpair id="{id}-{name}" name="{name}" value="{value}"/>"#
-        );
-    }
-    format!("{text}</{tag}>")
+    let given = pairs.iter().filter(|(_, value)| !value.is_empty());
+    nvset(tag, id, &Vec::from_iter(given.copied()))
 }
 
 fn meta(id: &str, [maintenance, is_managed]: [&str; 2]) -> String {
@@ -39,9 +34,9 @@ fn combinations() -> impl Iterator<Item = [&'static str; 2]> {
 /// Returns a cluster with each combination on a primitive, and on a group around one.
 fn cluster(mode: &str, defaults: [&str; 2]) -> String {
     let primitive = |id: &str, meta: &str| {
-        format!(
-            r#"<primitive id="{id}" class="ocf" provider="pacemaker" type="Dummy">{meta}</primitive>"#
-        )
+        PrimitiveXml::new(id, "ocf:pacemaker:Dummy")
+            .child(meta)
+            .to_string()
     };
     let mut resources = String::new();
     for values in combinations() {
@@ -56,14 +51,16 @@ fn cluster(mode: &str, defaults: [&str; 2]) -> String {
         );
     }
     let options = [("stonith-enabled", "false"), ("maintenance-mode", mode)];
-    format!(
-        r#"<cib validate-with="none" epoch="1" admin_epoch="0" num_updates="0" have-quorum="1"><configuration>
-        <crm_config>{}</crm_config><nodes><node id="1" uname="n1"/></nodes><resources>{resources}</resources><constraints/>
-        <rsc_defaults>{}</rsc_defaults></configuration>
-        <status><node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"/></status></cib>"#,
-        set("cluster_property_set", "options", &options),
-        meta("defaults", defaults)
-    )
+    CibXml::with_nodes(&["n1"])
+        .attribute("validate-with", "none")
+        .section(
+            "crm_config",
+            set("cluster_property_set", "options", &options),
+        )
+        .resources(resources)
+        .section("rsc_defaults", meta("defaults", defaults))
+        .online()
+        .to_string()
 }
 
 #[test]

@@ -5,6 +5,7 @@ use cib_model::drill::{Drill, Event};
 use cib_model::value::Version;
 use cib_model::{Cluster, SourceFile, parse};
 use cib_tests::skip::require;
+use cib_tests::text::Assertions as _;
 use cib_tests::tools::Tool;
 
 use super::entries;
@@ -146,10 +147,7 @@ fn drill_follows_the_release() {
 fn partly_changed_release_is_known_only_where_both_neighbors_agree() {
     let release = Version::new(2, 1, 6);
     let reason = MEMBER_COLOCATION.drill(release).unwrap_err();
-    assert!(
-        reason.contains("before and after Pacemaker 2.1.6"),
-        "{reason}"
-    );
+    reason.assert_has("before and after Pacemaker 2.1.6");
     for case in CASES.iter().filter(|it| it.name != MEMBER_COLOCATION.name) {
         assert_eq!(
             case.drill(release).as_deref(),

@@ -4,6 +4,7 @@ use cib_tests::cib_file::CibFile;
 use cib_tests::run::RunOutput;
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
+use cib_tests::xml::with_option;
 
 use super::{bad_examples, good_examples};
 
@@ -17,9 +18,7 @@ fn show_access(text: &str, user: &str) -> RunOutput {
 
 /// Enables ACLs, and assigns them to a user that exists.
 fn enable_acls(text: &str) -> String {
-    let option = r#"<crm_config><cluster_property_set id="acl-options"><nvpair id="acl-o" name="enable-acl" value="true"/></cluster_property_set></crm_config>"#;
-    let text = text.replacen("<crm_config/>", option, 1);
-    text.replace(r#"id="alice""#, &format!(r#"id="{USER}""#))
+    with_option(text, "enable-acl", "true").replace(r#"id="alice""#, &format!(r#"id="{USER}""#))
 }
 
 /// Works like [`enable_acls`], and also gives the example's role to the test user if no user has it.
@@ -142,7 +141,7 @@ fn acls_do_not_restrict_hacluster() {
     for (title, text) in bad_examples("acl-user-unrestricted") {
         let ran = show_access(&enable_acls_with_user(&text), "hacluster");
         assert!(ran.code != 0 && ran.stdout.is_empty(), "{title}: {ran:?}");
-        assert!(ran.stderr.contains("Already in requested state"), "{ran:?}");
+        ran.assert_stderr_has("Already in requested state");
     }
     let (title, text) = good_examples("acl-user-unrestricted").remove(0);
     assert!(

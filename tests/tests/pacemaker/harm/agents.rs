@@ -6,6 +6,9 @@ use std::time::Duration;
 use cib_lint::{Config, Linter};
 use cib_model::{SourceFile, Version};
 use cib_tests::cluster::{Containers, NODES, OneNodeCluster};
+use cib_tests::lint::ReportOnly as _;
+use cib_tests::text::Assertions as _;
+use cib_tests::xml::CibXml;
 
 /// The Pacemaker release in Debian 12.
 const INSTALLED_VERSION: Version = Version::new(2, 1, 5);
@@ -14,13 +17,12 @@ const INSTALLED_VERSION: Version = Version::new(2, 1, 5);
 const LIMIT: Duration = Duration::from_mins(15);
 
 fn document(resources: &str, constraints: &str) -> String {
-    format!(
-        r#"<cib validate-with="pacemaker-3.9" admin_epoch="1" epoch="0" num_updates="0"><configuration>
-<crm_config><cluster_property_set id="cib-bootstrap-options">
-<nvpair id="enabled" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
-<nodes/><resources>{resources}</resources><constraints>{constraints}</constraints>
-</configuration><status/></cib>"#
-    )
+    CibXml::default()
+        .attribute("admin_epoch", 1)
+        .without_fencing()
+        .resources(resources)
+        .constraints(constraints)
+        .to_string()
 }
 
 /// Returns the XML of a primitive. `meta`, `parameters` and `operations` are lists separated by spaces.
@@ -71,7 +73,7 @@ fn assert_found(rule: &str, text: &str, resources: &[&str]) {
     let found = finding_messages(rule, text);
     assert_eq!(found.len(), resources.len(), "{rule}: {found:#?}");
     for (message, resource) in found.iter().zip(resources) {
-        assert!(message.contains(&format!("`{resource}`")), "{message}");
+        message.assert_has(&format!("`{resource}`"));
     }
 }
 
@@ -209,7 +211,7 @@ fn unsupported_or_slow_actions_fail_or_never_run() {
     assert_eq!(role(&live, "unasked-1"), "Unpromoted");
     assert_eq!(role(&live, "follower"), "Stopped");
     // The agent is called and rejects the notification, which Pacemaker ignores.
-    assert!(live.logs().unwrap().contains("told-1 notify (call"));
+    live.logs().unwrap().assert_has("told-1 notify (call");
     assert_eq!(fail_count(&live, "told-1#notify_0"), 0);
     assert_eq!(role(&live, "told-1"), "Started");
     // The timeout is 20 seconds unless one is set.
@@ -259,19 +261,14 @@ fn failed_migration_bans_resource_from_source_node() {
             assert!(runs_on(id, node), "{}", live.status(NODES[0]).unwrap());
         }
     }
-    assert!(
-        live.status(NODES[0])
-            .unwrap()
-            .contains("migrate_to on node1")
-    );
+    live.status(NODES[0])
+        .unwrap()
+        .assert_has("migrate_to on node1");
     let standby = ["--node", NODES[1], "--name", "standby", "--update", "on"];
     let ran = live.on(NODES[0], "crm_attribute").args(standby).run();
     assert_eq!(ran.unwrap().code, 0);
     live.settle().unwrap();
     let status = live.status(NODES[0]).unwrap();
     assert!(runs_on("moves", NODES[0]), "{status}");
-    assert!(
-        status.contains("migrates\t(ocf:pacemaker:SysInfo):\t Stopped"),
-        "{status}"
-    );
+    status.assert_has("migrates\t(ocf:pacemaker:SysInfo):\t Stopped");
 }

@@ -1,7 +1,9 @@
 //! The effects of mistakes in cluster options.
 
 use cib_tests::skip::require;
+use cib_tests::text::Assertions as _;
 use cib_tests::tools::{self, Tool};
+use cib_tests::xml;
 
 use super::{bad_examples, good_examples, simulate};
 
@@ -28,11 +30,8 @@ fn except_titles(
 fn with_resource(text: &str) -> String {
     let resources = r#"<resources><primitive id="db" class="ocf" provider="pacemaker" type="Dummy"/></resources>"#;
     let text = text.replacen("<resources/>", resources, 1);
-    let option =
-        r#"<nvpair id="stonith-off" name="stonith-enabled" value="false"/></cluster_property_set>"#;
-    let text = text.replacen("</cluster_property_set>", option, 1);
-    assert!(text.contains(resources) && text.contains(option), "{text}");
-    text
+    text.assert_has(resources);
+    xml::with_option(&text, "stonith-enabled", "false")
 }
 
 #[test]
@@ -65,7 +64,7 @@ fn invalid_value_falls_back_to_default() {
         .into_iter()
         .find(|(title, _)| *title == "Days are no unit")
         .unwrap();
-    assert!(scheduler_log(&text).contains("STONITH timeout: 60000"));
+    scheduler_log(&text).assert_has("STONITH timeout: 60000");
 }
 
 #[test]
@@ -81,9 +80,9 @@ fn only_prefix_of_value_is_parsed() {
         .into_iter()
         .find(|(_, text)| text.contains("1.5min"))
         .unwrap();
-    assert!(scheduler_log(&text).contains("STONITH timeout: 60000"));
+    scheduler_log(&text).assert_has("STONITH timeout: 60000");
     let text = text.replace("1.5min", "90s");
-    assert!(scheduler_log(&text).contains("STONITH timeout: 90000"));
+    scheduler_log(&text).assert_has("STONITH timeout: 90000");
 }
 
 #[test]
@@ -103,7 +102,7 @@ fn bootstrap_set_overrides_scores_and_rules() {
         .into_iter()
         .find(|(title, _)| *title == "A rule with a higher score")
         .unwrap();
-    assert!(scheduler_log(&text).contains("On loss of quorum: Freeze"));
+    scheduler_log(&text).assert_has("On loss of quorum: Freeze");
 }
 
 #[test]
@@ -116,17 +115,15 @@ fn unknown_option_has_no_effect() {
         .into_iter()
         .find(|(title, _)| *title == "An underscore instead of a hyphen")
         .unwrap();
-    assert!(scheduler_log(&text).contains("On loss of quorum: Stop"));
+    scheduler_log(&text).assert_has("On loss of quorum: Stop");
     let text = text.replace("no_quorum-policy", "no-quorum-policy");
-    assert!(scheduler_log(&text).contains("On loss of quorum: Freeze"));
+    scheduler_log(&text).assert_has("On loss of quorum: Freeze");
 
     let (_, text) = bad_examples("option-too-new").swap_remove(0);
-    assert!(text.contains("fencing-timeout"), "{text}");
-    assert!(scheduler_log(&text).contains("STONITH timeout: 60000"));
-    assert!(
-        scheduler_log(&text.replace("fencing-timeout", "stonith-timeout"))
-            .contains("STONITH timeout: 150000")
-    );
+    text.assert_has("fencing-timeout");
+    scheduler_log(&text).assert_has("STONITH timeout: 60000");
+    scheduler_log(&text.replace("fencing-timeout", "stonith-timeout"))
+        .assert_has("STONITH timeout: 150000");
 }
 
 #[test]
@@ -140,8 +137,8 @@ fn health_scores_need_matching_strategy() {
         .find(|(title, _)| *title == "A strategy that ignores `node-health-yellow`")
         .unwrap();
     let set = "yellow=-500";
-    assert!(!scheduler_log(&text).contains(set));
-    assert!(scheduler_log(&text.replace("migrate-on-red", "custom")).contains(set));
+    scheduler_log(&text).assert_lacks(set);
+    scheduler_log(&text.replace("migrate-on-red", "custom")).assert_has(set);
 }
 
 #[test]
@@ -204,7 +201,7 @@ fn failed_start_retries_on_same_node_without_threshold() {
         let likes = r#"<constraints><rsc_location id="likes" rsc="db" node="node1" score="100"/></constraints>"#;
         let text = before.replacen("<constraints/>", likes, 1);
         let option = r#"<nvpair id="stonith-off" name="stonith-enabled" value="false"/></cluster_property_set>"#;
-        assert!(text.contains(likes), "{text}");
+        text.assert_has(likes);
         // Before feature set 3.0.13, fail counts had a different attribute name.
         let text = text.replacen("<cib ", r#"<cib crm_feature_set="3.16.1" "#, 1);
         text.replacen("</cluster_property_set>", option, 1) + &first
@@ -252,20 +249,21 @@ fn resource_default_in_cluster_options_is_ignored() {
             .replacen("<resources/>", resource, 1);
         let (before, first) = text.split_at(text.find("<node_state ").unwrap());
         let text = before.to_owned() + &first.replacen("/>", &format!(">{history}"), 1);
-        assert!(text.contains(likes) && text.contains(resource), "{text}");
+        text.assert_has(likes);
+        text.assert_has(resource);
         let off = r#"<crm_config><cluster_property_set id="off"><nvpair id="stonith-off" name="stonith-enabled" value="false"/></cluster_property_set>"#;
         let text = text.replacen("<crm_config/>", "<crm_config></crm_config>", 1);
         text.replacen("<crm_config>", off, 1)
     };
     let (_, text) = bad_examples("default-among-options").swap_remove(0);
     let ran = simulate(&running(&text));
-    assert!(ran.stdout.contains("Move       db"), "{ran:?}");
+    ran.assert_stdout_has("Move       db");
     let (_, text) = good_examples("default-among-options")
         .into_iter()
         .find(|(title, _)| *title == "Where it belongs")
         .unwrap();
     let ran = simulate(&running(&text));
-    assert!(!ran.stdout.contains("Move       db"), "{ran:?}");
+    ran.assert_stdout_lacks("Move       db");
 }
 
 #[test]

@@ -4,6 +4,7 @@ use std::fs;
 
 use cib_tests::run::{Invocation, RunOutput};
 use cib_tests::skip::require;
+use cib_tests::text::Assertions as _;
 use cib_tests::tools::{self, Tool};
 
 use super::{bad_examples, good_examples, healthy_examples, simulate};
@@ -289,8 +290,8 @@ fn duplicate_node_id_mixes_up_node_states() {
         );
         tools::crm_simulate(text, &[]).unwrap().stdout
     };
-    assert!(report(1).contains("Online: [ node1 ]"), "{}", report(1));
-    assert!(report(2).contains("Online: [ node2 ]"), "{}", report(2));
+    report(1).assert_has("Online: [ node1 ]");
+    report(2).assert_has("Online: [ node2 ]");
 }
 
 #[test]
@@ -365,7 +366,7 @@ fn node_health_needs_strategy_and_valid_score() {
     let node = r#"<node id="1" uname="node1"/>"#;
     let leaves = |text: &str| {
         let text = make_startable(text);
-        assert!(text.contains(node), "{text}");
+        text.assert_has(node);
         let ran = simulate(&text.replacen(node, red, 1));
         outcome(&ran).contains("Stopped: [ node1 ]")
     };

@@ -7,31 +7,19 @@ use cib_rules::find;
 use cib_tests::cases;
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
+use cib_tests::xml;
 
 use super::{as_running_cluster, bad_examples, good_examples, simulate};
 
 /// Disables fencing, so that resources start without a fence device.
 fn disable_fencing(text: &str) -> String {
-    let off = r#"<nvpair id="no-fencing" name="stonith-enabled" value="false"/>"#;
-    let set =
-        format!(r#"<cluster_property_set id="more">{off}</cluster_property_set></crm_config>"#);
-    if text.contains("</cluster_property_set>") {
-        text.replacen(
-            "</cluster_property_set>",
-            &format!("{off}</cluster_property_set>"),
-            1,
-        )
-    } else if text.contains("<crm_config/>") {
-        text.replacen("<crm_config/>", &format!("<crm_config>{set}"), 1)
-    } else {
-        text.replacen("</crm_config>", &set, 1)
-    }
+    xml::with_option(text, "stonith-enabled", "false")
 }
 
 /// Returns the final status of the resources, one per line.
 fn simulated_outcome(text: &str) -> String {
     let ran = simulate(&disable_fencing(text));
-    assert!(ran.stdout.contains("Revised Cluster Status:"), "{ran:?}");
+    ran.assert_stdout_has("Revised Cluster Status:");
     let (_, after) = ran.stdout.split_once("Revised Cluster Status:").unwrap();
     let (_, resources) = after.split_once("Full List of Resources:").unwrap();
     resources.to_owned()

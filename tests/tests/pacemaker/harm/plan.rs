@@ -3,6 +3,7 @@
 use std::fs;
 
 use cib_tests::tools;
+use cib_tests::xml;
 use tempfile::NamedTempFile;
 
 /// The actions that the scheduler plans, as a transition graph.
@@ -108,15 +109,5 @@ pub(super) fn with_option(text: &str, name: &str, value: &str) -> String {
     if text.contains(&format!(r#"name="{name}""#)) {
         return text.to_owned();
     }
-    let option = format!(r#"<nvpair id="test-{name}" name="{name}" value="{value}"/>"#);
-    let end = "</cluster_property_set>";
-    if text.contains(end) {
-        return text.replacen(end, &format!("{option}{end}"), 1);
-    }
-    let set = format!(
-        r#"<crm_config><cluster_property_set id="cib-bootstrap-options">{option}{end}</crm_config>"#
-    );
-    let with = text.replacen("<crm_config/>", &set, 1);
-    assert!(with.contains(&set), "{text}");
-    with
+    xml::with_option(text, name, value)
 }

@@ -3,7 +3,10 @@
 use std::fmt::Write as _;
 
 use cib_tests::skip::require;
+use cib_tests::text::Assertions as _;
 use cib_tests::tools::Tool;
+use cib_tests::xml;
+use cib_tests::xml::{CibXml, PrimitiveXml};
 
 use super::{bad_examples, good_examples, simulate};
 
@@ -17,21 +20,7 @@ fn example(examples: Vec<(&'static str, String)>, title: &str) -> String {
 
 /// Disables fencing, so that resources start without a fence device.
 fn disable_fencing(text: &str) -> String {
-    let option = r#"<nvpair id="unfenced" name="stonith-enabled" value="false"/>"#;
-    let text = if text.contains("</cluster_property_set>") {
-        text.replacen(
-            "</cluster_property_set>",
-            &format!("{option}</cluster_property_set>"),
-            1,
-        )
-    } else {
-        let set = format!(
-            r#"<crm_config><cluster_property_set id="unfenced-set">{option}</cluster_property_set></crm_config>"#
-        );
-        text.replacen("<crm_config/>", &set, 1)
-    };
-    assert!(text.contains(option), "{text}");
-    text
+    xml::with_option(text, "stonith-enabled", "false")
 }
 
 /// Returns the scheduler's output with normalized whitespace.
@@ -84,13 +73,14 @@ fn after_a_failure(text: &str) -> String {
 
 /// Returns a CIB with one monitored resource that has this meta-attribute.
 fn with_meta(name: &str, value: &str, on_fail: &str) -> String {
-    let meta = format!(
-        r#"<meta_attributes id="m"><nvpair id="m-1" name="{name}" value="{value}"/></meta_attributes>"#
-    );
-    let text = format!(
-        r#"<cib have-quorum="1" validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration><crm_config/><nodes><node id="1" uname="node1"/><node id="2" uname="node2"/></nodes><resources><primitive id="db" class="ocf" provider="example" type="database">{meta}<operations><op id="db-monitor" name="monitor" interval="10s"{on_fail}/></operations></primitive></resources><constraints/></configuration><status><node_state id="1" uname="node1" in_ccm="true" crmd="online" join="member" expected="member"/><node_state id="2" uname="node2" in_ccm="true" crmd="online" join="member" expected="member"/></status></cib>"#
-    );
-    disable_fencing(&text)
+    let db = PrimitiveXml::new("db", "ocf:example:database")
+        .meta(&[(name, value)])
+        .monitor(&format!(r#"interval="10s"{on_fail}"#));
+    CibXml::with_nodes(&["node1", "node2"])
+        .without_fencing()
+        .resources(db)
+        .online()
+        .to_string()
 }
 
 #[test]
@@ -100,14 +90,14 @@ fn unknown_meta_attribute_has_no_effect() {
         return;
     }
     let text = with_meta("Target-Role", "Stopped", "");
-    assert!(simulated_outcome(&text).contains(START));
+    simulated_outcome(&text).assert_has(START);
     let right = text.replace("Target-Role", "target-role");
-    assert!(!simulated_outcome(&right).contains(START));
+    simulated_outcome(&right).assert_lacks(START);
 
     let text = with_meta("migration_threshold", "1", "");
-    assert!(simulated_outcome(&after_a_failure(&text)).contains("Recover db ( node1 )"));
+    simulated_outcome(&after_a_failure(&text)).assert_has("Recover db ( node1 )");
     let right = text.replace("migration_threshold", "migration-threshold");
-    assert!(simulated_outcome(&after_a_failure(&right)).contains("( node1 -> node2 )"));
+    simulated_outcome(&after_a_failure(&right)).assert_has("( node1 -> node2 )");
 }
 
 #[test]
@@ -118,32 +108,27 @@ fn invalid_values_are_misread() {
     }
     let rule = "meta-attribute-value-invalid";
     let output = simulated_outcome(&example(bad_examples(rule), "An invalid boolean"));
-    assert!(
-        output.contains("unmanaged") && !output.contains(START),
-        "{output}"
-    );
+    output.assert_has("unmanaged");
+    output.assert_lacks(START);
     let output = simulated_outcome(&example(
         bad_examples(rule),
         "An invalid boolean that happens to have the intended effect",
     ));
-    assert!(
-        !output.contains("unmanaged") && output.contains(START),
-        "{output}"
-    );
+    output.assert_lacks("unmanaged");
+    output.assert_has(START);
     let text = example(bad_examples(rule), "A role that is none");
-    assert!(simulate(&text).stderr.contains("'Strated' is not valid"));
+    simulate(&text).assert_stderr_has("'Strated' is not valid");
     let text = with_meta("target-role", "Stoped", "");
-    assert!(simulated_outcome(&text).contains(START));
-    assert!(simulate(&text).stderr.contains("'Stoped' is not valid"));
+    simulated_outcome(&text).assert_has(START);
+    simulate(&text).assert_stderr_has("'Stoped' is not valid");
     let right = text.replace("Stoped", "Stopped");
-    assert!(
-        !simulated_outcome(&right).contains(START)
-            && !simulate(&right).stderr.contains("not valid")
-    );
+    simulated_outcome(&right).assert_lacks(START);
+    simulate(&right).assert_stderr_lacks("not valid");
 
     let text = example(good_examples(rule), "Valid values in various spellings");
     let ran = simulate(&text);
-    assert!(simulated_outcome(&text).contains(START) && !ran.stderr.contains("not valid"));
+    simulated_outcome(&text).assert_has(START);
+    ran.assert_stderr_lacks("not valid");
 
     // A non-numeric threshold never bans. A negative one bans at the first failure, like 1.
     for (value, then) in [
@@ -218,7 +203,7 @@ fn misplaced_setting_has_no_effect() {
         assert!(output.contains(START), "{title}: {output}");
     }
     let text = example(good_examples("setting-in-wrong-set"), "Where they belong");
-    assert!(!simulated_outcome(&text).contains(START));
+    simulated_outcome(&text).assert_lacks(START);
 
     // Both nodes are red, so only resources that are allowed on unhealthy nodes start.
     let red = |text: &str| {
@@ -237,12 +222,12 @@ fn misplaced_setting_has_no_effect() {
         bad_examples("meta-attribute-without-effect"),
         "For the clone as a whole",
     );
-    assert!(!simulated_outcome(&red(&text)).contains(START));
+    simulated_outcome(&red(&text)).assert_lacks(START);
     let text = example(
         good_examples("meta-attribute-without-effect"),
         "Set on the clone",
     );
-    assert!(simulated_outcome(&red(&text)).contains(START));
+    simulated_outcome(&red(&text)).assert_has(START);
 }
 
 #[test]
@@ -262,9 +247,9 @@ fn scheduler_migrates_service_that_cannot_migrate() {
     };
     let rule = "meta-attribute-without-effect";
     let text = example(bad_examples(rule), "A service that cannot migrate");
-    assert!(moved(&text).contains("Migrate web"));
+    moved(&text).assert_has("Migrate web");
     let text = example(good_examples(rule), "A service that is not asked to");
-    assert!(moved(&text).contains("Move web"));
+    moved(&text).assert_has("Move web");
 }
 
 #[test]
@@ -274,7 +259,7 @@ fn zero_migration_threshold_never_moves() {
         return;
     }
     let output = simulated_outcome(&after_a_failure(&with_meta("migration-threshold", "0", "")));
-    assert!(output.contains("Recover db ( node1 )"), "{output}");
+    output.assert_has("Recover db ( node1 )");
 }
 
 #[test]
@@ -285,9 +270,9 @@ fn blocking_failure_never_expires() {
     }
     let blocking = with_meta("failure-timeout", "60s", r#" on-fail="block""#);
     let output = simulated_outcome(&after_a_failure(&blocking));
-    assert!(output.contains("FAILED node1 (blocked)"), "{output}");
+    output.assert_has("FAILED node1 (blocked)");
     let output = simulated_outcome(&after_a_failure(&with_meta("failure-timeout", "60s", "")));
-    assert!(!output.contains("FAILED"), "{output}");
+    output.assert_lacks("FAILED");
 }
 
 #[test]
@@ -311,12 +296,12 @@ fn resource_moves_back_without_stickiness() {
         "A preference without a stickiness",
     );
     let history = [("db", history_entry("db", "start", 0, "node2", 0))];
-    assert!(simulated_outcome(&with_history(&text, "node2", &history, "")).contains(moves));
+    simulated_outcome(&with_history(&text, "node2", &history, "")).assert_has(moves);
     let (_, text) = good_examples("resource-stickiness-unset")
         .into_iter()
         .find(|(title, _)| *title == "It stays by default")
         .unwrap();
-    assert!(!elsewhere(&text).contains(moves));
+    elsewhere(&text).assert_lacks(moves);
 }
 
 #[test]
@@ -333,11 +318,11 @@ fn last_of_two_sets_wins() {
     let started = text
         .replace(r#"value="100""#, r#"value="Stopped""#)
         .replace(r#"value="0""#, r#"value="Started""#);
-    assert!(simulated_outcome(&started).contains(START));
+    simulated_outcome(&started).assert_has(START);
     let stopped = text
         .replace(r#"value="100""#, r#"value="Started""#)
         .replace(r#"value="0""#, r#"value="Stopped""#);
-    assert!(!simulated_outcome(&stopped).contains(START));
+    simulated_outcome(&stopped).assert_lacks(START);
 }
 
 #[test]
@@ -405,11 +390,7 @@ fn dangling_references_are_errors() {
         bad_examples("tag-member-unknown"),
         "A constraint uses the tag",
     );
-    assert!(
-        simulate(&text)
-            .stderr
-            .contains("No resource found for gone")
-    );
+    simulate(&text).assert_stderr_has("No resource found for gone");
 }
 
 #[test]

@@ -4,6 +4,7 @@ use std::path::Path;
 
 use cib_tests::cluster::{Containers, Site};
 use cib_tests::run::RunOutput;
+use cib_tests::text::Assertions as _;
 
 use super::super::user::{apply_spec, require_cib_lint, shell};
 
@@ -131,11 +132,11 @@ fn plans_resume_and_report_their_result() {
     user.plan("s/100: a/100: b/", "pcs");
     let messages =
         user.on("b", "touch fail-start") + &user.on("a", "touch fail-start; ! sh plan.sh");
-    assert!(messages.contains("app5 does not run"), "{messages}");
+    messages.assert_has("app5 does not run");
     user.on("a", "rm fail-start");
     user.on("b", "rm fail-start; crm_resource --cleanup; until [ -e app ]; do sleep 0.2; done; touch fail-stop");
 
     user.plan("s/app5/app6/; s/100: b/100: a/", "crm");
     let messages = user.on("a", "! sh plan.sh");
-    assert!(messages.contains("the node b was fenced"), "{messages}");
+    messages.assert_has("the node b was fenced");
 }

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use cib_tests::cluster::Site;
 use cib_tests::run::RunOutput;
+use cib_tests::text::Assertions as _;
 use cib_tests::tools::Tool;
 
 use crate::agents::site::{HOST, TestSite};
@@ -110,7 +111,7 @@ impl Lab {
             _ => file,
         };
         let text = self.run(FIRST, &format!("cat {path}"));
-        assert!(text.contains(old), "{old}\n{text}");
+        text.assert_has(old);
         let text = text.replacen(old, new, 1);
         for node in &self.members {
             self.run(node, &format!("cat >{path} <<'END'\n{text}END"));

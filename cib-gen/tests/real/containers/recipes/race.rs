@@ -5,6 +5,8 @@
 
 use std::fs;
 
+use cib_tests::text::Assertions as _;
+
 use super::follow;
 use super::lab::{FIRST, Lab, NEW};
 use super::steps::Page;
@@ -58,5 +60,5 @@ fn change_of_agent_survives_overlooked_monitors() {
     follow(&lab, change);
     lab.run(NEW, "test -e /run/race/forced");
     let failures = lab.run(FIRST, "crm_mon -1 --exclude all --include failures");
-    assert!(!failures.contains("Failed"), "{failures}");
+    failures.assert_lacks("Failed");
 }

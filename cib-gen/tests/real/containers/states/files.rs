@@ -34,10 +34,7 @@ fn difference_of_an_old_file_touches_no_node_or_service() {
     // The old status would get `b` fenced, and `web` restarted.
     let pipe = format!("cd /run; {generator} | cibadmin --replace --xml-pipe");
     let ran = shell(&scenario.cluster, "a", &pipe, "");
-    assert!(
-        ran.stderr.contains("offline node `b` (gen/base-differs)"),
-        "{ran:?}"
-    );
+    ran.assert_stderr_has("offline node `b` (gen/base-differs)");
 
     for load in [PUSH, PATCH] {
         scenario.run(load);

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use cib_tests::cluster::{Containers, Site};
 use cib_tests::run::RunOutput;
+use cib_tests::xml::PrimitiveXml;
 
 use crate::common::{CIB_GEN, configuration};
 use crate::containers::user::{boot_identity, shell, wait_for};
@@ -20,16 +21,10 @@ const ATTEMPTS: usize = 5;
 
 /// Returns a monitored primitive with an agent of `ocf:pacemaker`.
 pub(super) fn primitive(id: &str, agent: &str, parameters: &[(&str, &str)]) -> String {
-    let parameters = parameters.iter().map(|(name, value)| {
-        format!(r#"<nvpair id="{id}-{name}" name="{name}" value="{value}"/>"#)
-    });
-    let parameters = parameters.collect::<Vec<_>>().concat();
-    format!(
-        r#"<primitive id="{id}" class="ocf" provider="pacemaker" type="{agent}">
-          <instance_attributes id="{id}-parameters">{parameters}</instance_attributes>
-          <operations><op id="{id}-monitor" name="monitor" interval="10s"/></operations>
-        </primitive>"#
-    )
+    PrimitiveXml::new(id, &format!("ocf:pacemaker:{agent}"))
+        .parameters(parameters)
+        .monitor(r#"interval="10s""#)
+        .to_string()
 }
 
 /// The facts that the pipe must not change.

@@ -1,28 +1,28 @@
 //! Applies `--fix` to the files of a cluster before they are linted.
 
-use cib_model::SourceFile;
 use cib_model::input::FileKind;
 
 use crate::cli::args::Format;
 use crate::cli::commands::fix::{self, WriteBackError};
 use crate::cli::input::InputFile;
 use crate::cli::output::{self, Stream};
-use crate::cli::settings::scope::{ClusterJob, SettingsScope};
+use crate::cli::settings::scope::SettingsScope;
 use crate::fix::{FixEffect, Fixed};
 use crate::linter::analysis::free_xml_trees;
 use crate::report::hints::UNSAFE_FIXES;
 use crate::report::not_checked::{Cause, NotChecked, Topic};
+use crate::run::Job;
 use crate::text::phrases::count;
 use crate::text::sanitize::plain;
 
 /// Returns the source files of a cluster, with fixes applied if `--fix` is given. These are added to `attempted`.
 pub(super) fn prepare_sources(
-    job: ClusterJob<InputFile>,
+    job: Job<InputFile>,
     scopes: &[SettingsScope],
     stream: Stream,
     attempted: &mut Vec<Fixed>,
     not_checked: &mut Vec<NotChecked>,
-) -> ClusterJob<SourceFile> {
+) -> Job {
     let scope = &scopes[job.scope];
     let results: Vec<_> = job
         .files
@@ -53,7 +53,7 @@ pub(super) fn prepare_sources(
         }
     }
 
-    ClusterJob {
+    Job {
         scope: job.scope,
         files,
     }
@@ -61,7 +61,7 @@ pub(super) fn prepare_sources(
 
 fn fix_file(
     read: &InputFile,
-    job: &ClusterJob<InputFile>,
+    job: &Job<InputFile>,
     scope: &SettingsScope,
     stream: Stream,
 ) -> Result<Fixed, WriteBackError> {

@@ -1,16 +1,16 @@
 //! Writes the reports of the lint in the requested formats.
 
-use cib_model::SourceFile;
 use cib_model::internal::RollingUpgrade;
 
 use crate::cli::args::{Color, Format, LintArgs};
 use crate::cli::commands::status;
 use crate::cli::output::{self, ReportData, Stream};
-use crate::cli::settings::scope::{ClusterJob, SettingsScope};
+use crate::cli::settings::scope::SettingsScope;
 use crate::drill::DrillReport;
 use crate::fencing::{FencingReport, Timeouts};
 use crate::linter::project::{self, Project};
 use crate::render::{self, ClusterReports};
+use crate::run::Job;
 use crate::show::Overview;
 use crate::status::StatusReport;
 
@@ -19,7 +19,7 @@ pub(super) fn html_sections(
     args: &LintArgs,
     stream: Stream,
     scopes: &[SettingsScope],
-    jobs: &[ClusterJob<SourceFile>],
+    jobs: &[Job],
 ) -> Vec<Option<ClusterReports>> {
     let mut all = Vec::new();
     if !args.formats(stream).any(|format| format == Format::Html) {
@@ -47,16 +47,12 @@ pub(super) fn html_sections(
     all
 }
 
-pub(super) fn has_cluster_table(
-    args: &LintArgs,
-    stream: Stream,
-    jobs: &[ClusterJob<SourceFile>],
-) -> bool {
+pub(super) fn has_cluster_table(args: &LintArgs, stream: Stream, jobs: &[Job]) -> bool {
     let has_table = |format| matches!(format, Format::Fancy | Format::Markdown | Format::Html);
     args.formats(stream).any(has_table) && count_cibs(jobs) > 1
 }
 
-fn count_cibs(jobs: &[ClusterJob<SourceFile>]) -> usize {
+fn count_cibs(jobs: &[Job]) -> usize {
     jobs.iter()
         .flat_map(|job| project::cibs(&job.files))
         .count()

@@ -37,7 +37,7 @@ pub(super) fn outcome(cluster: &Cluster<'_>) -> CoreOutcome {
             unknown_agents.add(device, device.agent());
         }
 
-        for setting in &cluster.parameters_given_to(&device.resource) {
+        for setting in device.parameters() {
             // crmsh masks every name that starts like this, also `password_script`.
             let is_secret = facts::is_secret(setting.name) || setting.name.starts_with("passw");
             if is_secret || setting.name.starts_with("pcmk_") {
@@ -55,7 +55,7 @@ pub(super) fn outcome(cluster: &Cluster<'_>) -> CoreOutcome {
 
     let empty_login = || {
         devices.iter().find_map(|device| {
-            let name = empty_login(cluster, device)?.to_owned();
+            let name = empty_login(device)?.to_owned();
             Some(CoreOutcome::about_device(
                 Reason::EmptyLogin(name),
                 device.id(),
@@ -90,7 +90,7 @@ impl Gaps {
 }
 
 /// Returns the name of an empty user or password. IPMI allows both, but more often a variable was undefined.
-fn empty_login<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<&'c str> {
+fn empty_login<'c>(device: &FenceDevice<'c>) -> Option<&'c str> {
     let user = ["username", "login"];
     let proof = [
         "identity_file",
@@ -102,7 +102,7 @@ fn empty_login<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<&'
     [&user[..], &proof].into_iter().find_map(|names| {
         let settings: Vec<_> = names
             .iter()
-            .filter_map(|name| cluster.device_parameter(device, name))
+            .filter_map(|name| device.parameter(name))
             .collect();
         let is_empty = settings
             .iter()

@@ -52,7 +52,7 @@ fn about_targets<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Reason 
     let names = ["pcmk_host_check", "pcmk_host_list", "pcmk_host_map"]
         .into_iter()
         .chain(own_list);
-    for setting in names.filter_map(|name| cluster.device_parameter(device, name)) {
+    for setting in names.filter_map(|name| device.parameter(name)) {
         if setting.is_hidden() {
             return Reason::TargetsHidden(setting.name.to_owned());
         }

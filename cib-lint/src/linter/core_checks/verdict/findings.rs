@@ -19,7 +19,7 @@ use crate::linter::analysis::AnalysisCache;
 use crate::linter::core_checks::with_findings::impact_on;
 use crate::linter::diagnostic::Diagnostic;
 use crate::linter::project::Project;
-use crate::linter::survey::CibInfo;
+use crate::linter::survey::CibSurvey;
 use crate::text::phrases::as_clause;
 
 /// The maximum number of findings shown for one device, level or node. The lint reports all of them.
@@ -84,7 +84,7 @@ impl FencingFindings {
         };
         let is_wanted = |rule: &Rule| finds_weak_points(rule) || traits(rule).core_check.is_some();
         let (mut found, _) =
-            config.run_for_verdicts(is_wanted, context, cache, &mut CibInfo::default());
+            config.run_for_verdicts(is_wanted, context, cache, &mut CibSurvey::default());
         found.retain(|found| found.severity() != Severity::Info);
 
         // A finding about the votes can quote `corosync.conf`.

@@ -13,8 +13,8 @@ use cib_rules::internal::ids;
 use foldhash::HashSet;
 
 use super::SavedCluster;
-use crate::linter::Linter;
 use crate::linter::review::Review;
+use crate::linter::{LintOptions, Linter};
 use crate::report::ReportedFinding;
 use crate::report::ids::ClusterId;
 use crate::report::not_checked::{Cause, NotChecked};
@@ -51,7 +51,7 @@ pub(super) fn assume_joined(
         .iter()
         .map(|source| with_nodes(source, &added))
         .collect();
-    let mut joined = linter.without_previews().lint_with_verdicts(&completed);
+    let mut joined = linter.lint(&completed, None, LintOptions::VERDICTS);
     let cluster = joined.clusters.pop().filter(|_| joined.is_complete())?;
     let has_joined = |(name, _): &Node| cluster.verdicts.iter().any(|node| node.node == *name);
     if !added.iter().all(has_joined) {

@@ -9,7 +9,7 @@ use crate::linter::known::{Form, KnownFindings};
 use crate::linter::pairing::OldSide;
 use crate::linter::review::Review;
 use crate::linter::shared_machines::{self, Linted};
-use crate::linter::{Linter, whole};
+use crate::linter::{LintOptions, Linter, whole};
 use crate::report::not_checked::Cause;
 use crate::report::state::State;
 use crate::text::sanitize::plain;
@@ -65,17 +65,16 @@ impl Baseline {
         current: &[&SourceFile],
         linter: &Linter,
     ) -> Review {
-        let linter = linter.without_previews();
         let (cibs, related): (Vec<&SourceFile>, Vec<_>) = current
             .iter()
             .partition(|file| FileKind::is_read_as_cib(file));
         let ([cib], [_], None) = (old, &cibs[..], old.iter().find_map(Play::of)) else {
-            return linter.lint_with_verdicts(old);
+            return linter.lint(old, None, LintOptions::VERDICTS);
         };
 
         let all = [cib].into_iter().chain(related);
         let sources: Vec<_> = all.cloned().collect();
-        let mut review = linter.lint_with_verdicts(&sources);
+        let mut review = linter.lint(&sources, None, LintOptions::VERDICTS);
         // The findings in the related files still decide the core checks.
         for mut file in review.report.files.split_off(1) {
             for finding in file.findings_mut() {

@@ -1,5 +1,6 @@
 //! The right answers for single mistakes in a cluster of two containers.
 
+use cib_tests::text::Assertions as _;
 use serde_json::{Value, json};
 
 use super::parse;
@@ -35,7 +36,7 @@ fn cluster(edits: &[(&str, &str)]) -> Sandbox {
 
     let mut edited = healthy.clone();
     for (right, wrong) in edits {
-        assert!(edited.contains(right), "{right}");
+        edited.assert_has(right);
         edited = edited.replace(right, wrong);
     }
     Sandbox::new(&[
@@ -154,10 +155,7 @@ fn every_format_says_what_two_nodes_need() {
         let report = sandbox
             .run(&["--format", format, "--verbose", "cib.xml"])
             .stdout;
-        assert!(
-            report.contains("safe with `two_node` or a quorum device"),
-            "{report}"
-        );
+        report.assert_has("safe with `two_node` or a quorum device");
     }
 }
 
@@ -174,10 +172,7 @@ fn names_the_ban_that_confines_a_shared_device() {
         (r#"value="b""#, r#"value="gone""#),
     ]);
     let report = sandbox.run(&["--format=json", "cib.xml"]).stdout;
-    assert!(
-        report.contains("remove location constraint `ban-a`"),
-        "{report}"
-    );
+    report.assert_has("remove location constraint `ban-a`");
 }
 
 #[test]
@@ -189,11 +184,8 @@ fn hand_typed_root_ranks_after_fencing() {
     let report = cluster(&[(ROOT, "<cib>"), disabled])
         .run(&["--format=text", "cib.xml"])
         .stdout;
-    assert!(report.starts_with("error[fencing-disabled]"), "{report}");
-    assert!(
-        report.contains(r#"admin_epoch="0" epoch="0" num_updates="0""#),
-        "{report}"
-    );
+    report.assert_starts("error[fencing-disabled]");
+    report.assert_has(r#"admin_epoch="0" epoch="0" num_updates="0""#);
 }
 
 #[test]
@@ -270,7 +262,7 @@ property cib-bootstrap-options: dc-version=2.1.5 cluster-infrastructure=corosync
     let report = Sandbox::new(&[("cib.crm", text.as_bytes())])
         .run(&["cib.crm"])
         .stdout;
-    assert!(report.contains("error[node-without-fencing]"), "{report}");
+    report.assert_has("error[node-without-fencing]");
 }
 
 #[test]

@@ -1,9 +1,11 @@
 //! A plan begins with what its reviewer needs.
 
-use super::cluster::{crm, xml};
-use crate::support::sandbox::{RunResult, Sandbox};
+use cib_tests::text::Assertions as _;
 
-pub(super) fn diff(old: &str, new: &str, format: &str) -> RunResult {
+use super::cluster::{crm, xml};
+use crate::support::sandbox::{RunOutput, Sandbox};
+
+pub(super) fn diff(old: &str, new: &str, format: &str) -> RunOutput {
     Sandbox::new(&[("old", old.as_bytes()), ("new", new.as_bytes())])
         .run(&["diff", "--format", format, "old", "new"])
 }
@@ -81,14 +83,10 @@ fn comment_has_no_secret_and_cannot_be_ended() {
     assert!(rest.starts_with(">\n<diff"), "{patch}");
 
     for comment in [comment, xml_comment] {
-        assert!(
-            comment.contains("reboot") && comment.contains("password: (secret, changed)"),
-            "{comment}"
-        );
-        assert!(
-            !comment.contains("Kq81zzp") && !comment.contains("Zr55qqw"),
-            "{comment}"
-        );
+        comment.assert_has("reboot");
+        comment.assert_has("password: (secret, changed)");
+        comment.assert_lacks("Kq81zzp");
+        comment.assert_lacks("Zr55qqw");
     }
 }
 
@@ -100,21 +98,15 @@ fn damaged_text_gets_a_caution_and_no_plan() {
         plan.code == 2 && plan.stdout.is_empty() && plan.stderr.contains("joined"),
         "{plan:?}"
     );
-    assert!(
-        diff(&xml(&[]), &wrapped, "text")
-            .stdout
-            .starts_with("Caution: new:")
-    );
+    diff(&xml(&[]), &wrapped, "text")
+        .stdout
+        .assert_starts("Caution: new:");
 }
 
 #[test]
 fn wrapped_xml_value_gets_no_plan() {
     let wrapped = xml(&[]).replace("/srv/db", "/srv\n/db");
-    assert!(
-        diff(&xml(&[]), &wrapped, "pcs")
-            .stderr
-            .contains("has a line break")
-    );
+    diff(&xml(&[]), &wrapped, "pcs").assert_stderr_has("has a line break");
     // The cluster already has this value.
     assert_eq!(
         diff(&wrapped, &wrapped.replace("63s", "64s"), "pcs").code,
@@ -127,21 +119,16 @@ fn earlier_export_gets_a_note_and_no_alarm() {
     let cluster = xml(&[("Kq81zzp", "Zr55qqw")]).replace(r#"epoch="7""#, r#"epoch="8""#);
     for format in ["text", "markdown", "json", "pcs", "crm", "patch"] {
         let text = diff(&cluster, &xml(&[]), format).stdout;
-        assert!(text.contains("exported at version 0.7"), "{text}");
-        assert!(
-            !text.contains("WARNING") && !text.contains("Warning"),
-            "{text}"
-        );
+        text.assert_has("exported at version 0.7");
+        text.assert_lacks("WARNING");
+        text.assert_lacks("Warning");
     }
 
     // A rollback stays possible.
     let ran = diff(&cluster, &xml(&[]), "pcs");
-    assert!(
-        ran.code == 0
-            && ran.stdout.contains("password=Kq81zzp")
-            && ran.stdout.contains("may be undone"),
-        "{ran:?}"
-    );
+    assert_eq!(ran.code, 0, "{ran:?}");
+    ran.assert_stdout_has("password=Kq81zzp");
+    ran.assert_stdout_has("may be undone");
 
     for (old, new) in [
         (&xml(&[]), &cluster),
@@ -165,5 +152,5 @@ fn word_if_in_a_value_is_no_rule() {
     let old = "node 1: a\nprimitive d ocf:pacemaker:Dummy params fake=\"call if down\"\nproperty stonith-enabled=false\n";
     let new = "Cluster Name: c\nResources:\n  Resource: d (class=ocf provider=pacemaker type=Dummy)\n\nCluster Properties:\n stonith-enabled: false\n";
     let ran = diff(old, new, "pcs");
-    assert!(ran.stdout.contains("update d fake=\n"), "{ran:?}");
+    ran.assert_stdout_has("update d fake=\n");
 }

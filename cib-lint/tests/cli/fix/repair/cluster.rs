@@ -2,6 +2,7 @@
 
 use cib_model::SourceFile;
 use cib_model::input::Translation;
+use cib_tests::text::Assertions as _;
 
 const HEALTHY: &str = r#"node 1: n1
 node 2: n2
@@ -31,7 +32,7 @@ quorum {\n provider: corosync_votequorum\n two_node: 1\n}\n";
 pub(crate) fn crm(edits: &[(&str, &str)]) -> String {
     let mut text = HEALTHY.to_owned();
     for (from, to) in edits {
-        assert!(text.contains(from), "{from}");
+        text.assert_has(from);
         text = text.replacen(from, to, 1);
     }
     text

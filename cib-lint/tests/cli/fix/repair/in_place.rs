@@ -1,5 +1,7 @@
 //! `--fix` replaces literal names and values in crm and pcs files.
 
+use cib_tests::text::Assertions as _;
+
 use super::cluster::crm;
 use crate::support::sandbox::Sandbox;
 
@@ -30,10 +32,7 @@ fn other_fixes_show_their_command() {
     let before = crm(&[(" op monitor interval=22s", "")]);
     let (text, messages) = fix("cib.crm", &before);
     assert_eq!(text, before);
-    assert!(
-        messages.contains("edit this file by hand, to match `crm configure monitor db 20s`"),
-        "{messages}"
-    );
+    messages.assert_has("edit this file by hand, to match `crm configure monitor db 20s`");
 }
 
 #[test]
@@ -70,8 +69,6 @@ fn guide_is_not_edited() {
     assert_eq!(fix("guide.md", guide).0, guide);
 
     let ran = Sandbox::new(&[("guide.md", guide.as_bytes())]).run(&["--fix", "guide.md"]);
-    assert!(
-        ran.code == 2 && ran.stderr.contains("edit it by hand"),
-        "{ran:?}"
-    );
+    assert_eq!(ran.code, 2, "{ran:?}");
+    ran.assert_stderr_has("edit it by hand");
 }

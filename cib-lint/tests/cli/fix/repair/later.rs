@@ -1,5 +1,8 @@
 //! A change is also judged by what follows when the maintenance ends, and when all nodes are back.
 
+use cib_tests::text::Assertions as _;
+use cib_tests::xml::ONLINE;
+
 use super::approval::diff;
 use super::cluster::{COROSYNC, xml};
 use super::review::assert_held_back;
@@ -24,7 +27,6 @@ const MAINTENANCES: [(&str, &str); 5] = [
 ];
 const DORMANT_BAN: (&str, &str) = ("order", "location old shop -inf: n2.example.com\norder");
 const BAN: (&str, &str) = ("order", "location old shop -inf: n2\norder");
-const ONLINE: &str = r#"in_ccm="true" crmd="online" join="member" expected="member""#;
 
 /// Adds a status in which `n1` is online with this history, and `n2` has this membership.
 fn with_status(cib: &str, history: &str, n2: &str) -> String {
@@ -66,16 +68,10 @@ fn harmless_change_passes_in_maintenance() {
     let edit = ("interval=63s", "interval=64s");
     for maintenance in MAINTENANCES {
         let ran = diff(&xml(&[maintenance]), &xml(&[maintenance, edit]), "text");
-        assert!(
-            ran.code == 0 && ran.stdout.contains("affects no services"),
-            "{ran:?}"
-        );
+        assert_eq!(ran.code, 0, "{ran:?}");
+        ran.assert_stdout_has("affects no services");
     }
-    assert!(
-        !diff(&xml(&[]), &xml(&[edit]), "text")
-            .stdout
-            .contains("maintenance")
-    );
+    diff(&xml(&[]), &xml(&[edit]), "text").assert_stdout_lacks("maintenance");
 }
 
 #[test]
@@ -87,12 +83,8 @@ fn undone_preference_moves_nothing_back() {
         let job = format!("primitive job systemd:job\nlocation l job inf: {node}\norder");
         with_status(&xml(&[MAINTENANCE_MODE, ("order", &job)]), history, ONLINE)
     });
-    assert!(
-        diff(&here, &there, "text")
-            .stdout
-            .contains("job from n1 to n2")
-    );
-    assert!(!diff(&there, &here, "text").stdout.contains("job from"));
+    diff(&here, &there, "text").assert_stdout_has("job from n1 to n2");
+    diff(&there, &here, "text").assert_stdout_lacks("job from");
 }
 
 #[test]
@@ -112,7 +104,7 @@ fn failover_is_checked_with_all_nodes_back() {
         assert_held_back(&old, "when all nodes are back");
         assert_eq!(diff(&old, &new, "text").code, 1);
         let plan = diff(&old, &new, "pcs").stdout;
-        assert!(plan.contains("with all nodes back: if n1 fails"), "{plan}");
+        plan.assert_has("with all nodes back: if n1 fails");
     }
 }
 
@@ -126,7 +118,7 @@ fn failover_is_checked_with_the_maintenance_ended() {
         );
     }
     let text = diff(&xml(&[MAINTENANCE_MODE]), &xml(&[BAN]), "text").stdout;
-    assert!(text.contains("  if n1 fails"), "{text}");
+    text.assert_has("  if n1 fails");
 }
 
 /// Compares two clusters that have the same `corosync.conf`.
@@ -146,7 +138,7 @@ fn node_that_corosync_lacks_does_not_come_back() {
     let sides = [DORMANT_BAN, BAN]
         .map(|ban| with_status(&xml(&[nodes, ban, ("clone-max=2 ", "")]), "", ONLINE));
     let text = diff_with_votes(sides, COROSYNC);
-    assert!(text.contains("with all nodes back: if n1 fails"), "{text}");
+    text.assert_has("with all nodes back: if n1 fails");
 }
 
 #[test]
@@ -160,7 +152,7 @@ fn quorum_is_counted_without_the_offline_nodes() {
             ("stonith-timeout", &option),
         ])
     });
-    assert!(!diff_with_votes(sides.clone(), corosync).contains("has no quorum"));
+    diff_with_votes(sides.clone(), corosync).assert_lacks("has no quorum");
     let text = diff_with_votes(sides.map(|cib| with_status(&cib, "", ONLINE)), corosync);
-    assert!(text.contains("has no quorum without `n3`"), "{text}");
+    text.assert_has("has no quorum without `n3`");
 }

@@ -1,5 +1,7 @@
 //! A fix costs no more than it is worth, and the report offers only those that pass.
 
+use cib_tests::text::Assertions as _;
+
 use super::cluster::{without_n2, xml};
 use crate::support::sandbox::Sandbox;
 
@@ -58,7 +60,7 @@ fn no_fix_takes_away_a_failover() {
         &with_score("-inf"),
         "no longer survives the failure of `n2`",
     );
-    assert!(!fix(&with_score("50"), &[]).0.contains("example.com"));
+    fix(&with_score("50"), &[]).0.assert_lacks("example.com");
 }
 
 #[test]
@@ -98,7 +100,7 @@ fn unreliable_device_can_complete_a_pending_fencing() {
         ("location ban2 f2 -inf: n2\n", ""),
     ]);
     let (_, messages) = fix(&without_n2(&cib), &["--select=fence-device-without-ban"]);
-    assert!(messages.contains("`n2` is fenced"), "{messages}");
+    messages.assert_has("`n2` is fenced");
 }
 
 #[test]
@@ -115,7 +117,7 @@ fn advice_corrects_what_exists_instead_of_adding() {
         ),
     ] {
         let ran = Sandbox::new(&[]).feed(&["--format=json", "-"], xml(&[mistake]).as_bytes());
-        assert!(ran.stdout.contains(advice), "{ran:?}");
+        ran.assert_stdout_has(advice);
     }
 }
 
@@ -141,7 +143,7 @@ fn new_monitor_follows_agent_and_defaults() {
             &xml(&[database, ("timeout=600", default)]),
             &["--select", "resource-without-monitor"],
         );
-        assert!(text.contains(monitor), "{text}");
+        text.assert_has(monitor);
     }
 }
 
@@ -194,7 +196,7 @@ fn crossed_ban_has_only_a_command() {
         &["--format", "json", "--commands", "crm", "-"],
         cib.as_bytes(),
     );
-    assert!(ran.stdout.contains("location ban1 f1 -inf: n1"), "{ran:?}");
+    ran.assert_stdout_has("location ban1 f1 -inf: n1");
 }
 
 #[test]
@@ -221,11 +223,9 @@ fn corrected_option_is_completed_unless_it_is_harmful() {
         .0
     };
     let text = fixed("priority_fencing_delay=30");
-    assert!(
-        text.contains(r#"name="priority-fencing-delay""#) && text.contains(r#"name="priority""#),
-        "{text}"
-    );
-    assert!(fixed("startup_fencing=false").contains(r#"name="startup_fencing""#));
+    text.assert_has(r#"name="priority-fencing-delay""#);
+    text.assert_has(r#"name="priority""#);
+    fixed("startup_fencing=false").assert_has(r#"name="startup_fencing""#);
 }
 
 #[test]
@@ -235,7 +235,7 @@ fn systemd_unit_gets_the_recommended_monitor() {
         ("op_defaults timeout=600\n", ""),
     ]);
     let (text, _) = fix(&cib, &["--select", "resource-without-monitor"]);
-    assert!(text.contains(r#"interval="60s" timeout="100s""#), "{text}");
+    text.assert_has(r#"interval="60s" timeout="100s""#);
 }
 
 #[test]

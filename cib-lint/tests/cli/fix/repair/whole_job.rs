@@ -2,6 +2,7 @@
 
 use cib_model::SourceFile;
 use cib_model::input::Translation;
+use cib_tests::text::Assertions as _;
 
 use crate::support::sandbox::Sandbox;
 
@@ -53,7 +54,7 @@ fn help(text: &str, rule: &str) -> String {
 #[test]
 fn swapped_bans_are_corrected_with_the_delay() {
     let result = fixed(&xml(&swapped()), &[]);
-    assert!(result.contains("pcmk_delay_base"), "{result}");
+    result.assert_has("pcmk_delay_base");
     let ran = Sandbox::new(&[]).feed(&["-"], result.as_bytes());
     assert_eq!(ran.code, 0, "{ran:?}");
 }
@@ -102,15 +103,10 @@ fn bans_stay_if_the_targets_are_in_doubt() {
 fn command_does_not_enable_fencing_before_the_delay() {
     let disabled = PAIR.replace("stonith-enabled=true", "stonith-enabled=false");
     let racing = help(&disabled, "fencing-disabled");
-    assert!(
-        racing.contains("pcmk_delay_base") && !racing.contains("crm configure"),
-        "{racing}"
-    );
+    racing.assert_has("pcmk_delay_base");
+    racing.assert_lacks("crm configure");
     let delayed = help(&with_delay(&disabled), "fencing-disabled");
-    assert!(
-        delayed.ends_with("`crm configure property stonith-enabled=true`"),
-        "{delayed}"
-    );
+    delayed.assert_ends("`crm configure property stonith-enabled=true`");
 }
 
 #[test]

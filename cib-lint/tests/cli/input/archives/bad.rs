@@ -2,9 +2,9 @@
 
 use super::layouts::{SECRET, cib, crm_report, tar};
 use crate::input::encodings::gzip;
-use crate::support::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunOutput, Sandbox};
 
-fn lint(archive: &[u8]) -> RunResult {
+fn lint(archive: &[u8]) -> RunOutput {
     Sandbox::new(&[("x.tar", archive)]).run(&["x.tar"])
 }
 
@@ -24,14 +24,10 @@ fn truncated_archive_with_complete_cib_is_checked() {
     ] {
         let result = lint(cut);
         assert_eq!(result.code, 2, "something may be missing");
-        assert!(
-            result.stdout.contains("[fencing-disabled]"),
-            "{}",
-            result.stderr
-        );
+        result.assert_stdout_has("[fencing-disabled]");
         let words = "x.tar is truncated or damaged: only its first part is read";
-        assert!(result.stderr.contains(words), "{}", result.stderr);
-        assert!(result.stderr.contains("checked `x.tar!node1/cib.xml.live`"));
+        result.assert_stderr_has(words);
+        result.assert_stderr_has("checked `x.tar!node1/cib.xml.live`");
     }
 }
 
@@ -45,7 +41,7 @@ fn reports_truncation_at_any_offset() {
             lint(&packed[..packed.len() * end / 1500]),
         ] {
             assert_eq!((result.code, &*result.stdout), (2, ""), "{end}");
-            assert!(result.stderr.contains("truncated"), "{}", result.stderr);
+            result.assert_stderr_has("truncated");
         }
     }
 }
@@ -67,12 +63,8 @@ fn does_not_follow_links_out_of_archive() {
     let result = sandbox.run(&["x.tar"]);
     assert_eq!((result.code, &*result.stdout), (2, ""));
     let words = "x.tar!node1/cib.xml is not read: it leads out of the archive";
-    assert!(result.stderr.contains(words), "{}", result.stderr);
-    assert!(
-        result.stderr.contains("found no CIB in x.tar"),
-        "{}",
-        result.stderr
-    );
+    result.assert_stderr_has(words);
+    result.assert_stderr_has("found no CIB in x.tar");
 }
 
 #[cfg(unix)]
@@ -86,11 +78,7 @@ fn does_not_follow_links_out_of_unpacked_archive() {
     symlink(sandbox.path("cib.xml"), node.join("cib.xml")).unwrap();
     let result = sandbox.run(&["x"]);
     assert_eq!((result.code, &*result.stdout), (2, ""));
-    assert!(
-        result.stderr.contains("x/node1/cib.xml is not read"),
-        "{}",
-        result.stderr
-    );
+    result.assert_stderr_has("x/node1/cib.xml is not read");
 }
 
 #[test]
@@ -115,11 +103,7 @@ fn follows_link_within_archive() {
         .unwrap();
     let result = lint(&archive.into_inner().unwrap());
     assert_eq!(result.code, 1, "{}", result.stderr);
-    assert!(
-        result
-            .stderr
-            .contains("checked `x.tar!node1/cib.xml`: the CIB of the running")
-    );
+    result.assert_stderr_has("checked `x.tar!node1/cib.xml`: the CIB of the running");
 }
 
 #[test]
@@ -130,16 +114,12 @@ fn archive_without_cib_exits_2() {
     ] {
         let result = lint(&tar(&files));
         assert_eq!((result.code, &*result.stdout), (2, ""));
-        assert!(result.stderr.contains("x.tar"), "{}", result.stderr);
-        assert!(!result.stderr.contains(SECRET));
+        result.assert_stderr_has("x.tar");
+        result.assert_stderr_lacks(SECRET);
     }
     // The CIB of a node without a cluster is an empty file.
     let result = lint(&tar(&vec![file("x/node1/cib.xml", "")]));
-    assert!(
-        result.stderr.contains("x.tar!node1/cib.xml is empty"),
-        "{}",
-        result.stderr
-    );
+    result.assert_stderr_has("x.tar!node1/cib.xml is empty");
 }
 
 #[test]
@@ -152,12 +132,8 @@ fn falls_back_to_pcs_output_without_xml() {
     )]));
     let expected =
         "x.tar!sos_commands/pacemaker/pcs_config:8:13: warning[resource-without-monitor]";
-    assert!(result.stdout.contains(expected), "{}", result.stdout);
-    assert!(
-        result.stderr.contains("there is no CIB in XML"),
-        "{}",
-        result.stderr
-    );
+    result.assert_stdout_has(expected);
+    result.assert_stderr_has("there is no CIB in XML");
 }
 
 #[test]

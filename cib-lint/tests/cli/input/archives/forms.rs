@@ -2,9 +2,9 @@
 
 use crate::input::encodings::{bzip2, gzip};
 use crate::support::sample::{ha_text, healthy, tar, unfenced, with_other_nodes, zip, zstd};
-use crate::support::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunOutput, Sandbox};
 
-fn lint(archive: &[u8]) -> RunResult {
+fn lint(archive: &[u8]) -> RunOutput {
     Sandbox::new(&[("x", archive)]).run(&["x"])
 }
 
@@ -17,7 +17,7 @@ fn with_backslashes(mut zip: Vec<u8>) -> Vec<u8> {
 }
 
 #[track_caller]
-fn assert_unfenced(result: &RunResult, file: &str) {
+fn assert_unfenced(result: &RunOutput, file: &str) {
     let mut lines = result.stdout.lines();
     let is_found = lines.any(|it| it.starts_with(file) && it.contains("[fencing-disabled]"));
     assert!(
@@ -62,11 +62,7 @@ fn reports_archive_nested_too_deeply() {
     }
     let result = lint(&archive);
     assert_eq!(result.code, 2);
-    assert!(
-        result.stderr.contains("x!in.tar!in.tar!in.tar!in.tar is"),
-        "{}",
-        result.stderr
-    );
+    result.assert_stderr_has("x!in.tar!in.tar!in.tar!in.tar is");
 }
 
 #[test]
@@ -115,8 +111,8 @@ fn corosync_conf_stays_with_its_cluster() {
             ("b/corosync.conf", conf(second).as_bytes()),
         ])
     };
-    assert!(!lint(&archive("beta")).stdout.contains("-not-in-c"));
-    assert!(lint(&archive("gamma")).stdout.contains("-not-in-c"));
+    lint(&archive("beta")).assert_stdout_lacks("-not-in-c");
+    lint(&archive("gamma")).assert_stdout_has("-not-in-c");
 }
 
 #[test]
@@ -187,11 +183,7 @@ fn reports_missing_end_and_wrong_checksum() {
     ] {
         let result = lint(&archive);
         assert_eq!(result.code, 2, "{}", result.stderr);
-        assert!(
-            result.stderr.contains("truncated or damaged"),
-            "{}",
-            result.stderr
-        );
+        result.assert_stderr_has("truncated or damaged");
     }
 }
 
@@ -213,5 +205,5 @@ fn ha_txt_may_contain_binary_data_outside_cib() {
         assert_unfenced(&lint(&tar(&[("ha.txt", &bytes)])), "x!ha.txt");
     }
     let result = lint(ha_text(&healthy().replace("alpha2", "\0\0")).as_bytes());
-    assert!(result.stdout.contains("[xml-syntax]"), "{}", result.stdout);
+    result.assert_stdout_has("[xml-syntax]");
 }

@@ -38,5 +38,5 @@ fn real_crm_report_has_findings_of_its_cib() {
     assert!(added.iter().all(|it| it.contains("corosync")), "{added:?}");
     assert!(alone.is_empty(), "{alone:?}");
     let words = "cib.xml.live`: the CIB of the running cluster";
-    assert!(ran.stderr.contains(words), "{}", ran.stderr);
+    ran.assert_stderr_has(words);
 }

@@ -138,15 +138,8 @@ fn shows_a_shared_finding_once_with_its_clusters() {
             .run(&["."]);
         let titles = format!("{}, {}", layout.title("b"), layout.title("c"));
         assert_eq!(ran.stdout.matches("[fencing-disabled]").count(), 1);
-        assert!(
-            ran.stdout.contains(&format!("at once (in {titles})")),
-            "{ran:?}"
-        );
-        assert!(
-            ran.stderr
-                .contains(&format!("in 2 of 3 clusters ({titles})")),
-            "{ran:?}"
-        );
+        ran.assert_stdout_has(&format!("at once (in {titles})"));
+        ran.assert_stderr_has(&format!("in 2 of 3 clusters ({titles})"));
     }
 }
 
@@ -300,7 +293,7 @@ fn diff_of_named_playbooks_uses_their_variables() {
   - command: pcs cluster setup db a b c\n  - command: pcs resource create vip IPaddr2 ip={{{{ ip }}}}\n"));
     }
     let ran = sandbox.run(&["diff", "old.yml", "new.yml"]);
-    assert!(ran.stdout.contains("192.0.2.2"), "{ran:?}");
+    ran.assert_stdout_has("192.0.2.2");
 }
 
 #[test]
@@ -316,9 +309,6 @@ fn import_with_other_variables_hides_no_playbook() {
         ),
     ] {
         let ran = repository(&[importer, ("hosts", "[web]\nn[1:2] fencing=False\n")]).run(&["."]);
-        assert!(
-            ran.stdout.contains("at once (in ./site.yml with hosts)"),
-            "{ran:?}"
-        );
+        ran.assert_stdout_has("at once (in ./site.yml with hosts)");
     }
 }

@@ -1,6 +1,8 @@
 //! A condition is true, false or unknown, and a command that may not run decides nothing.
 
-use crate::support::sandbox::{RunResult, Sandbox};
+use cib_tests::text::Assertions as _;
+
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 const SETUP: &str = "pcs cluster setup db a b c";
 const DEVICE: &str = "pcs stonith create fence fence_xvm pcmk_host_list=a,b,c";
@@ -9,7 +11,7 @@ const DISABLE: &str = "pcs property set stonith-enabled=false";
 const ENABLE: &str = "pcs property set stonith-enabled=true";
 
 /// Lints a playbook without an inventory. Each task is a command and its condition.
-fn lint(tasks: &[(&str, &str)]) -> RunResult {
+fn lint(tasks: &[(&str, &str)]) -> RunOutput {
     let tasks = tasks.iter().map(|(command, condition)| {
         format!("    - shell: \"{command}\"\n      when: \"{condition}\"\n")
     });
@@ -193,7 +195,7 @@ fn follows_standby_and_its_end() {
         let ran = lint(
             &[SETUP, DEVICE, SERVICE, "pcs node standby a", end].map(|command| (command, "up")),
         );
-        assert!(!ran.stdout.contains("command-not-checked"), "{ran:?}");
+        ran.assert_stdout_lacks("command-not-checked");
         assert_eq!(
             ran.stdout.contains("standby"),
             end == "pcs status",
@@ -222,15 +224,13 @@ fn unrelated_switch_hides_no_missing_fencing() {
             (SERVICE, "up"),
             (command, "debug | default(false)"),
         ]);
-        assert!(
-            ran.stdout.contains("error[no-fence-device]") && !ran.stdout.contains("maintenance"),
-            "{ran:?}"
-        );
+        ran.assert_stdout_has("error[no-fence-device]");
+        ran.assert_stdout_lacks("maintenance");
     }
 }
 
 /// Lints a playbook that sets up a cluster, registers `state`, and then has these tasks from line 8 on.
-fn lint_after_setup(tasks: &str) -> RunResult {
+fn lint_after_setup(tasks: &str) -> RunOutput {
     let text = format!(
         "- hosts: db\n  tasks:\n    - shell: {SETUP}\n    - shell: {DEVICE}\n    - shell: {SERVICE}
     - shell: pcs property config\n      register: state\n    {}\n",
@@ -240,7 +240,7 @@ fn lint_after_setup(tasks: &str) -> RunResult {
 }
 
 /// Returns the severity and message of a rule's finding, and the status of the fencing check.
-fn verdict(ran: &RunResult, rule: &str) -> [String; 3] {
+fn verdict(ran: &RunOutput, rule: &str) -> [String; 3] {
     let report: serde_json::Value = serde_json::from_str(&ran.stdout).unwrap();
     let mut findings = report["findings"].as_array().unwrap().iter();
     let finding = findings.find(|finding| finding["rule"] == rule).unwrap();
@@ -279,10 +279,7 @@ fn undo_that_the_run_decides_gives_an_info() {
                 (0, "info", "not-checked"),
                 "{ran:?}"
             );
-            assert!(
-                message.ends_with("(if the task at site.yml:9 does not run)"),
-                "{message}"
-            );
+            message.assert_ends("(if the task at site.yml:9 does not run)");
         }
     }
 }

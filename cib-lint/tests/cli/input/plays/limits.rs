@@ -1,5 +1,7 @@
 //! A playbook that reaches a limit says so.
 
+use cib_tests::text::Assertions as _;
+
 use super::{report, repository};
 
 #[test]
@@ -9,18 +11,14 @@ fn reads_roles_beside_many_other_files() {
         sandbox.write(&format!("collections/{number}"), "");
     }
     let ran = sandbox.run(&["site.yml"]);
-    assert!(
-        ran.code == 1 && ran.stdout.contains("fencing-disabled"),
-        "{ran:?}"
-    );
+    assert_eq!(ran.code, 1, "{ran:?}");
+    ran.assert_stdout_has("fencing-disabled");
 
     std::fs::rename(sandbox.path("roles"), sandbox.path("lib")).unwrap();
     sandbox.write("ansible.cfg", "[defaults]\nroles_path = lib\n");
     let ran = sandbox.run(&["site.yml"]);
-    assert!(
-        ran.code == 2 && ran.stderr.contains("more than 10000 files"),
-        "{ran:?}"
-    );
+    assert_eq!(ran.code, 2, "{ran:?}");
+    ran.assert_stderr_has("more than 10000 files");
 }
 
 #[test]
@@ -38,7 +36,7 @@ fn names_each_limit() {
     ] {
         for path in [".", "site.yml"] {
             let notes = report(&repository(&[file]), &[path])["not_checked"].to_string();
-            assert!(notes.contains(note), "{notes}");
+            notes.assert_has(note);
         }
     }
 }
@@ -123,6 +121,6 @@ fn names_limits_of_templates_and_values() {
         ),
     ] {
         let notes = report(&repository(&[(file, &text)]), &["site.yml"])["not_checked"].to_string();
-        assert!(notes.contains(note), "{note}: {notes}");
+        notes.assert_has(note);
     }
 }

@@ -1,5 +1,7 @@
 //! The role `ha_cluster` gets its nodes and variables from the inventory.
 
+use cib_tests::text::Assertions as _;
+
 use super::layout::VAULT;
 use super::report;
 use crate::support::sandbox::Sandbox;
@@ -134,17 +136,12 @@ fn fills_in_values_but_no_secrets() {
     let sandbox = repository(&[(FILE, &text)]);
     for command in [&["--format", "html", "."][..], &["export", "site.yml"]] {
         let output = sandbox.run(command).stdout;
-        assert!(
-            output.contains("p3") && !output.contains("Kq81"),
-            "{output}"
-        );
+        output.assert_has("p3");
+        output.assert_lacks("Kq81");
     }
-    assert!(
-        sandbox
-            .run(&["."])
-            .stdout
-            .contains("[node-without-fencing] `p3`")
-    );
+    sandbox
+        .run(&["."])
+        .assert_stdout_has("[node-without-fencing] `p3`");
 }
 
 #[test]

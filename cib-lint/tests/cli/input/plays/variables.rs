@@ -3,7 +3,7 @@
 use std::os::unix::fs::symlink;
 
 use super::layout::VAULT;
-use crate::support::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 const OFF: &str = "fencing: false\n";
 const ON: &str = "fencing: true\n";
@@ -25,19 +25,19 @@ fn repository(more: &[(&str, &str)]) -> Sandbox {
     sandbox
 }
 
-fn lint(sandbox: &Sandbox, path: &str) -> RunResult {
+fn lint(sandbox: &Sandbox, path: &str) -> RunOutput {
     sandbox.run(&["--format", "json", path])
 }
 
-fn is_disabled(ran: &RunResult) -> bool {
+fn is_disabled(ran: &RunOutput) -> bool {
     ran.stdout.contains("fencing is disabled (")
 }
 
 #[track_caller]
-fn assert_unknown(ran: &RunResult, note: &str) {
+fn assert_unknown(ran: &RunOutput, note: &str) {
     assert!(!is_disabled(ran), "{ran:?}");
     assert!(ran.stdout.contains(note), "{note}: {ran:?}");
-    assert!(ran.stdout.contains("which a variable decides"), "{ran:?}");
+    ran.assert_stdout_has("which a variable decides");
 }
 
 #[test]
@@ -201,7 +201,7 @@ fn names_its_assumptions() {
         ".",
     );
     let note = "no variable is overridden by `galaxy.ntp` (not followed), an inventory (not found)";
-    assert!(ran.stdout.contains(note), "{ran:?}");
+    ran.assert_stdout_has(note);
 }
 
 #[test]

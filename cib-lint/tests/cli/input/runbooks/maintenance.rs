@@ -3,9 +3,9 @@
 use serde_json::Value;
 
 use crate::fix::repair::cluster::xml;
-use crate::support::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunOutput, Sandbox};
 
-fn diff(name: &str, text: &str) -> RunResult {
+fn diff(name: &str, text: &str) -> RunOutput {
     let old = xml(&[("order", "location home disk role=Promoted 50: n1\norder")]);
     Sandbox::new(&[("cib.xml", old.as_bytes()), (name, text.as_bytes())]).run(&[
         "diff",
@@ -18,7 +18,7 @@ fn diff(name: &str, text: &str) -> RunResult {
     ])
 }
 
-fn list(ran: &RunResult, name: &str) -> Vec<Value> {
+fn list(ran: &RunOutput, name: &str) -> Vec<Value> {
     assert_ne!(ran.code, 2, "{ran:?}");
     let report: Value = serde_json::from_str(&ran.stdout).unwrap();
     report[name].as_array().unwrap().clone()

@@ -85,9 +85,9 @@ impl<'c> Cluster<'c> {
         asked: FenceAction,
     ) -> Option<Setting<'c>> {
         let (replacing, _) = override_parameter_names(asked);
-        let own = self.device_parameter(device, replacing);
+        let own = device.parameter(replacing);
         own.or_else(|| {
-            let action = self.device_parameter(device, "action")?;
+            let action = device.parameter("action")?;
             let replaces = match action.value.as_str() {
                 "" | "reboot" => false,
                 "off" => asked == FenceAction::Reboot,
@@ -119,7 +119,7 @@ impl<'c> Cluster<'c> {
         let replaced = replaced.filter(certain);
         let requested = replaced.map_or(asked.name(), |setting| setting.value.as_str());
         let (_, limiting) = override_parameter_names(asked);
-        let timeout = device.and_then(|device| self.device_parameter(device, limiting));
+        let timeout = device.and_then(|device| device.parameter(limiting));
         let own = timeout.filter(certain).and_then(|setting| {
             let timeout = self.device_timeout(setting.value.as_str())?;
             Some((timeout, setting))

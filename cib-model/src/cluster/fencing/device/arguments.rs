@@ -3,7 +3,6 @@
 //! Sources: `make_args` in Pacemaker's `lib/fencing/st_actions.c`, and `stonith__default_host_arg` in `st_client.c`;
 //! tested with the fencers of 2.0.5, 2.1.5, 3.0.0 and 3.0.3.
 
-use crate::cluster::Cluster;
 use crate::cluster::fencing::FenceDevice;
 use crate::facts::Agent;
 use crate::value::Version;
@@ -81,16 +80,15 @@ pub fn is_passed_to_agent(name: &str) -> bool {
 
 /// Returns the [`agent_arguments`] of a device, or `None` if its `pcmk_host_argument` is unknown.
 pub(super) fn device_arguments<'c>(
-    cluster: &Cluster<'c>,
     device: &FenceDevice<'c>,
     release: Version,
 ) -> Option<Vec<(&'c str, Argument)>> {
-    let argument = cluster.device_parameter(device, "pcmk_host_argument");
+    let argument = device.parameter("pcmk_host_argument");
     if argument.is_some_and(|argument| argument.conditional || argument.is_hidden()) {
         return None;
     }
 
-    let settings = device.resource.parameters().iter();
+    let settings = device.parameters().iter();
     let names: Vec<_> = settings.map(|setting| setting.name).collect();
     Some(agent_arguments(
         device.agent(),

@@ -75,7 +75,7 @@ impl<'c> Cluster<'c> {
     /// Returns the defects in the connection parameters of a device, each with its parameter. Where rules choose between
     /// sets of parameters, each value is checked alone.
     pub fn connection_defects(&self, device: &FenceDevice<'c>) -> Vec<(Setting<'c>, Defect)> {
-        let all = device.resource.parameters().iter();
+        let all = device.parameters().iter();
         let names: Vec<_> = all.clone().map(|setting| setting.name).collect();
         let names = (!self.hides_parameters(&device.resource)).then_some(&names[..]);
 
@@ -143,7 +143,7 @@ impl<'c> Cluster<'c> {
             .known
             .is_some_and(|agent| agent.endpoint.contains(&"hypervisor_uri"));
         let uri = takes_uri
-            .then(|| self.device_parameter(device, "hypervisor_uri"))
+            .then(|| device.parameter("hypervisor_uri"))
             .flatten();
         uri.filter(|setting| !setting.conditional && !setting.is_hidden())
             .map_or(Connection::Possible, |setting| {

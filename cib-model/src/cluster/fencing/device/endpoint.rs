@@ -112,7 +112,7 @@ impl<'c> Cluster<'c> {
     /// Returns the byte range of the host in a device's `hypervisor_uri`.
     fn uri_host(&self, device: &FenceDevice<'c>) -> Option<Range<usize>> {
         let parse = || {
-            let setting = self.device_parameter(device, "hypervisor_uri")?;
+            let setting = device.parameter("hypervisor_uri")?;
             let uri = parse_hypervisor_uri(setting.value.as_str()).ok();
             Some(uri.filter(|uri| !uri.is_command())?.host?.range)
         };

@@ -84,10 +84,10 @@ impl<'c> PlugTable<'c> {
             return Self::uniform(PlugSource::Fixed(fixed));
         }
         if device.resource.is_of_cluster_glue() {
-            return Self::of_cluster_glue(cluster, device);
+            return Self::of_cluster_glue(device);
         }
 
-        let mut settings = device.resource.parameters().iter();
+        let mut settings = device.parameters().iter();
         let deciding = ["pcmk_host_argument", "pcmk_host_map"];
         let own = [
             plug_parameter(device.agent()),
@@ -102,7 +102,7 @@ impl<'c> PlugTable<'c> {
             return Self::uniform(PlugSource::Unknown);
         }
 
-        let argument = cluster.device_parameter(device, "pcmk_host_argument");
+        let argument = device.parameter("pcmk_host_argument");
         let argument = argument.map(|argument| argument.value.as_str());
         // Pacemaker always passes the name of the node as `nodename`, and the plug from the map only on request.
         if node_parameter(device.agent()).is_some()
@@ -115,7 +115,7 @@ impl<'c> PlugTable<'c> {
         }
 
         let mut table = Self::uniform(PlugSource::NodeName);
-        if let Some(map) = cluster.device_parameter(device, "pcmk_host_map") {
+        if let Some(map) = device.parameter("pcmk_host_map") {
             for entry in host_list::host_map_entries(map.value.as_str(), cluster.version) {
                 table.add(map, &entry);
             }
@@ -124,13 +124,13 @@ impl<'c> PlugTable<'c> {
     }
 
     /// Creates the table of a cluster-glue agent, which receives only the node name and never `pcmk_host_map`.
-    fn of_cluster_glue(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Self {
+    fn of_cluster_glue(device: &FenceDevice<'c>) -> Self {
         let has_machines = has_machine_list(device.agent());
         let name = match device.known.and_then(|agent| agent.targets) {
             Some(list) if has_machines || list.syntax == TargetSyntax::HostDomain => list.name,
             _ => return Self::uniform(PlugSource::NodeName),
         };
-        let Some(list) = cluster.device_parameter(device, name).filter(is_certain) else {
+        let Some(list) = device.parameter(name).filter(is_certain) else {
             return Self::uniform(PlugSource::Unknown);
         };
 

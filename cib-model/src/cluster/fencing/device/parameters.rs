@@ -22,7 +22,7 @@ impl<'c> Cluster<'c> {
     pub fn each_fence_parameter(&self) -> impl Iterator<Item = (&FenceDevice<'c>, Setting<'c>)> {
         let all = || {
             let of_devices = self.devices.iter().flat_map(|device| {
-                let settings = device.resource.parameters().iter();
+                let settings = device.parameters().iter();
                 settings.map(move |it| (device, it))
             });
             of_devices.enumerate()
@@ -58,14 +58,9 @@ impl<'c> Cluster<'c> {
         device: &FenceDevice<'c>,
         name: &str,
     ) -> Option<Setting<'c>> {
-        let setting = self.device_parameter(device, name)?;
+        let setting = device.parameter(name)?;
         let is_read = later_release_of_fence_parameter(name, self.version).is_none();
         is_read.then_some(setting)
-    }
-
-    /// Returns every parameter of a device that may take effect, including conditional ones.
-    pub fn parameters_of(&self, device: &FenceDevice<'c>) -> Vec<Setting<'c>> {
-        device.resource.parameters().to_vec()
     }
 
     /// Returns a boolean parameter of a `fence_*` agent if it is unconditionally true. Of its alternative `names`, the
@@ -115,7 +110,7 @@ impl<'c> Cluster<'c> {
         device: &FenceDevice<'c>,
         name: &str,
     ) -> Option<(u64, Setting<'c>)> {
-        let setting = self.device_parameter(device, name)?;
+        let setting = device.parameter(name)?;
         let seconds = setting.value.as_str().parse().ok()?;
         (!setting.conditional).then_some((seconds, setting))
     }

@@ -81,7 +81,7 @@ fn conflict_with<'c>(
     glib: Glib,
 ) -> Option<PlugConflict<'c>> {
     if device.resource.is_of_cluster_glue() {
-        return replaced_node_name(cluster, device, node);
+        return replaced_node_name(device, node);
     }
     if !uses_plug(cluster, device) {
         return None;
@@ -108,14 +108,8 @@ fn conflict_with<'c>(
 }
 
 /// Returns the conflict of a cluster-glue agent, which takes a configured `nodename` for its target.
-fn replaced_node_name<'c>(
-    cluster: &Cluster<'c>,
-    device: &FenceDevice<'c>,
-    node: &str,
-) -> Option<PlugConflict<'c>> {
-    let setting = cluster
-        .device_parameter(device, "nodename")
-        .filter(is_certain)?;
+fn replaced_node_name<'c>(device: &FenceDevice<'c>, node: &str) -> Option<PlugConflict<'c>> {
+    let setting = device.parameter("nodename").filter(is_certain)?;
     if device.known?.through? == Through::Board || setting.value.as_str().eq_ignore_ascii_case(node)
     {
         return None;
@@ -134,26 +128,26 @@ fn conflict_in<'c>(
     release: Version,
     glib: Glib,
 ) -> Option<PlugConflict<'c>> {
-    let arguments = device_arguments(cluster, device, release)?;
+    let arguments = device_arguments(device, release)?;
     let plugs = received_plugs(device, &arguments);
     let configured: Vec<_> = plugs
         .iter()
-        .filter_map(|(name, _)| cluster.device_parameter(device, name))
+        .filter_map(|(name, _)| device.parameter(name))
         .collect();
     if configured.iter().any(|setting| setting.conditional) {
         return None;
     }
 
     // `fence_virsh` ignores `domain`, which is the plug of the other agents for libvirt.
-    let domain = cluster
-        .device_parameter(device, "domain")
+    let domain = device
+        .parameter("domain")
         .filter(|_| device.known.is_some_and(|agent| agent.libvirt));
     let setting = configured.first().copied().or(domain)?;
     let other = plugs
         .iter()
         .map(|(name, _)| *name)
         .find(|name| *name != setting.name);
-    let last = cluster.device_parameter(device, plugs.last()?.0);
+    let last = device.parameter(plugs.last()?.0);
 
     if let Some(other) = other
         && exclusive_plug_names(device.agent()).is_some()

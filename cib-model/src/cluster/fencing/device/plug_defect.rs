@@ -89,8 +89,8 @@ fn applies<'c>(
         (PlugOrigin::Any, _) => true,
         (PlugOrigin::NodeName, _) => matches!(source, PlugSource::NodeName),
         (PlugOrigin::Key, PlugSource::Fixed(setting)) => setting.name == "key",
-        (PlugOrigin::Key, _) => cluster
-            .device_parameter(device, "pcmk_host_argument")
+        (PlugOrigin::Key, _) => device
+            .parameter("pcmk_host_argument")
             .is_some_and(|argument| argument.value.as_str() == "key"),
     }
 }
@@ -100,7 +100,7 @@ fn unread_host_argument<'c>(
     cluster: &Cluster<'c>,
     device: &FenceDevice<'c>,
 ) -> Option<Setting<'c>> {
-    let argument = cluster.device_parameter(device, "pcmk_host_argument")?;
+    let argument = device.parameter("pcmk_host_argument")?;
     let name = argument.value.as_str();
     let is_read = plug_names(device.agent()).contains(&name)
         || facts::plug_parameter(device.agent()) == Some(name);

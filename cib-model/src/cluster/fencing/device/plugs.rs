@@ -59,9 +59,7 @@ impl<'c> Cluster<'c> {
             facts::plug_parameter(device.agent()),
             node_parameter(device.agent()),
         ];
-        let mut setting = own
-            .into_iter()
-            .find_map(|name| self.device_parameter(device, name?));
+        let mut setting = own.into_iter().find_map(|name| device.parameter(name?));
 
         if setting.is_none()
             && device.agent().starts_with("fence_")
@@ -77,8 +75,8 @@ impl<'c> Cluster<'c> {
         let names = plug_names(device.agent());
 
         // `pcmk_host_argument=uuid uuid=1234` names a parameter of the agent that selects the machine.
-        if let Some(argument) = self.device_parameter(device, "pcmk_host_argument")
-            && let Some(setting) = self.device_parameter(device, argument.value.as_str())
+        if let Some(argument) = device.parameter("pcmk_host_argument")
+            && let Some(setting) = device.parameter(argument.value.as_str())
             && !argument.conditional
             && !matches!(setting.name, "plug" | "port" | "domain" | "nodename")
         {
@@ -87,13 +85,13 @@ impl<'c> Cluster<'c> {
 
         let first = self.first_parameter(device, names)?;
         let release = self.known_version.unwrap_or(PREFERS_PORT_UNTIL);
-        let arguments = device_arguments(self, device, release)?;
+        let arguments = device_arguments(device, release)?;
         if exclusive_plug_names(device.agent()).is_some() {
             return Some(first);
         }
 
         let (last, _) = received_plugs(device, &arguments).pop()?;
-        self.device_parameter(device, last)
+        device.parameter(last)
     }
 }
 
@@ -122,7 +120,7 @@ pub(super) fn uses_plug<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> 
     has("port")
         && has("plug")
         && node_parameter(device.agent()).is_none()
-        && own.is_none_or(|name| cluster.device_parameter(device, name).is_none())
+        && own.is_none_or(|name| device.parameter(name).is_none())
 }
 
 /// Returns the fixed plug of a device if it is empty, and the agent needs it.

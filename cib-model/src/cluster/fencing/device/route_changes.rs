@@ -106,7 +106,7 @@ pub fn route_changes<'o, 'n>(
 }
 
 fn written<'d>(device: &'d FenceDevice<'_>) -> impl Iterator<Item = (&'d str, &'d str)> {
-    let settings = device.resource.parameters().iter();
+    let settings = device.parameters().iter();
     settings.map(|setting| (setting.name, setting.value.as_str()))
 }
 
@@ -160,12 +160,12 @@ fn deciding_settings<'c>(
         .into_iter()
         .map(|name| usual_name(device, name))
         .collect();
-    let ssh_options = cluster.device_parameter(device, "ssh_options");
+    let ssh_options = device.parameter("ssh_options");
     let has_session =
         ssh_options.is_some_and(|options| options.value.as_str().contains("///session"));
 
     let mut settings: HashMap<_, Vec<_>> = HashMap::default();
-    for setting in device.resource.parameters() {
+    for setting in device.parameters() {
         let name = usual_name(device, setting.name);
         let decides = match &*name {
             "pcmk_host_argument" => !USUAL_ARGUMENTS.contains(&setting.value.as_str()),

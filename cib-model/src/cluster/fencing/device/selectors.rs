@@ -1,6 +1,5 @@
 //! Tells apart the BMCs, switches and accounts that fence devices use.
 
-use crate::cluster::Cluster;
 use crate::cluster::fencing::FenceDevice;
 
 /// Parameters that select one of several machines, or sets of plugs, behind the same address.
@@ -21,10 +20,10 @@ pub(crate) fn is_default_port(port: &str) -> bool {
 }
 
 /// Returns the values that distinguish a device from others with the same host.
-pub fn selectors<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Vec<&'c str> {
+pub fn selectors<'c>(device: &FenceDevice<'c>) -> Vec<&'c str> {
     let mut values = Vec::new();
     for name in SELECTORS {
-        let Some(setting) = cluster.device_parameter(device, name) else {
+        let Some(setting) = device.parameter(name) else {
             continue;
         };
         let value = setting.value.as_str();

@@ -50,7 +50,7 @@ impl<'c> Cluster<'c> {
     /// The variable must be in `ssh_options`, along with the shell that these start (tested with fence-agents 4.12.1).
     /// `sudo` would clear it.
     pub fn sets_libvirt_default_uri(&self, device: &FenceDevice<'c>) -> bool {
-        let options = self.device_parameter(device, "ssh_options");
+        let options = device.parameter("ssh_options");
         let options = options.filter(|options| !options.conditional);
         options.is_some_and(|options| options.value.as_str().contains("LIBVIRT_DEFAULT_URI="))
             && self.agent_flag(device, &["use_sudo", "sudo"]).is_none()

@@ -34,23 +34,21 @@ impl Cluster<'_> {
         });
         let host = devices.map(|device| {
             let endpoint = self.endpoint(device);
-            endpoint.map_or_else(|| self.connection_key(device), |endpoint| endpoint.host)
+            endpoint.map_or_else(|| connection_key(device), |endpoint| endpoint.host)
         });
         host.collect()
     }
+}
 
-    /// Returns a key made of a device's agent and parameters. It omits the target domain, and the `pcmk_*` parameters,
-    /// which Pacemaker consumes itself.
-    fn connection_key(&self, device: &FenceDevice<'_>) -> String {
-        let of_target = ["domain", "plug", "port"];
-        let settings = self.parameters_of(device).into_iter();
-        let mut passed: Vec<_> = settings
-            .filter(|setting| {
-                !setting.name.starts_with("pcmk_") && !of_target.contains(&setting.name)
-            })
-            .map(|setting| format!("{}={}", setting.name, setting.value.as_str()))
-            .collect();
-        passed.stable_sort();
-        format!("{} {}", device.agent(), passed.join("\n"))
-    }
+/// Returns a key made of a device's agent and parameters. It omits the target domain, and the `pcmk_*` parameters,
+/// which Pacemaker consumes itself.
+fn connection_key(device: &FenceDevice<'_>) -> String {
+    let of_target = ["domain", "plug", "port"];
+    let settings = device.parameters().iter();
+    let mut passed: Vec<_> = settings
+        .filter(|setting| !setting.name.starts_with("pcmk_") && !of_target.contains(&setting.name))
+        .map(|setting| format!("{}={}", setting.name, setting.value.as_str()))
+        .collect();
+    passed.stable_sort();
+    format!("{} {}", device.agent(), passed.join("\n"))
 }

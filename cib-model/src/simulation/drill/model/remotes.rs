@@ -71,8 +71,7 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
         primitive: &ResolvedPrimitive<'c>,
         unit: UnitId,
     ) -> Result<(), NotKnown<'v>> {
-        let interval =
-            unconditional_value(self.cluster.parameter(primitive, "reconnect_interval"))?;
+        let interval = unconditional_value(primitive.parameter("reconnect_interval"))?;
         if let Some(interval) = interval.and_then(|it| Duration::read(it).ok()) {
             self.model.units[unit].recovery.reconnect_after(interval);
         }

@@ -49,7 +49,7 @@ fn read_setter<'c>(
     units: &[UnitId],
 ) -> Option<AttributeSetter> {
     let parameter = |name: &str, default: &str| {
-        let setting = cluster.parameter(primitive, name);
+        let setting = primitive.parameter(name);
         setting.map_or_else(|| default.to_owned(), |it| it.value.as_str().to_owned())
     };
     let is = |name: &str| primitive.is_agent("ocf", Some("pacemaker"), name);
@@ -157,7 +157,7 @@ pub fn connectivity_attributes<'v>(cluster: &'v Cluster<'_>) -> Vec<(String, &'v
         let setter =
             read_setter(cluster, primitive, &[]).filter(|setter| setter.inactive.is_none())?;
         let is_known = |name| {
-            let setting = cluster.parameter(primitive, name);
+            let setting = primitive.parameter(name);
             setting.is_none_or(|it| !it.conditional && !it.is_hidden())
         };
         let highest = Integer::read(&setter.active).ok()?;

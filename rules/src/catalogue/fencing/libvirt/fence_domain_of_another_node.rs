@@ -142,7 +142,7 @@ fn check_machines<'c>(cx: &mut Context<'c>, device: &FenceDevice<'c>, names: &No
         let mut labels = Vec::from_iter(machine_name(cluster, device, machine));
         // `external/ipmi` names the node of its BMC in `hostname`, which `pcmk_host_list` overrides.
         if let Some(own) = agent.targets.filter(|own| own.syntax == TargetSyntax::Host)
-            && let Some(setting) = cluster.device_parameter(device, own.name)
+            && let Some(setting) = device.parameter(own.name)
             && machines.len() == 1
         {
             labels.push((

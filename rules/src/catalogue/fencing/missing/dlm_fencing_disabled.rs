@@ -49,7 +49,7 @@ fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for (primitive, kind) in cluster.shared_storage() {
         if kind == SharedStorage::LockManager
-            && let Some(arguments) = cluster.parameter(primitive, "args")
+            && let Some(arguments) = primitive.parameter("args")
             && let Some(range) = disabling_option(arguments.value.as_str())
         {
             let option = quote_value(&arguments.value.as_str()[range.clone()]);

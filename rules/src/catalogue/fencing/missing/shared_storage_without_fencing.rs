@@ -120,7 +120,7 @@ fn starts_without_fencing(cluster: &Cluster<'_>, dlm: &ResolvedPrimitive<'_>) ->
     // Pacemaker 3.0.3 and later use the second name.
     let mut told = ["allow_stonith_disabled", "allow_fencing_disabled"].into_iter();
     let is_told = told.any(|name| {
-        let told = cluster.parameter(dlm, name);
+        let told = dlm.parameter(name);
         told.is_some_and(|told| Boolean::read(told.value.as_str()) == Ok(true))
     });
     is_told || cluster.version < DLM_REQUIRES_FENCING_SINCE

@@ -64,7 +64,7 @@ fn check(cx: &mut Context<'_>) {
     }
 
     for device in cluster.fence_devices() {
-        if let Some(options) = cluster.device_parameter(device, "ssh_options") {
+        if let Some(options) = device.parameter("ssh_options") {
             let text: String = options.value.as_str().split_whitespace().collect();
             if text
                 .to_ascii_lowercase()
@@ -80,7 +80,7 @@ fn check(cx: &mut Context<'_>) {
             }
         }
         // The agents of fence-virt and their daemon authenticate each other with a shared key.
-        let auth = cluster.device_parameter(device, "auth");
+        let auth = device.parameter("auth");
         if let Some(auth) = auth.filter(|auth| auth.value.as_str().eq_ignore_ascii_case("none"))
             && matches!(device.agent(), "fence_xvm" | "fence_virt")
         {

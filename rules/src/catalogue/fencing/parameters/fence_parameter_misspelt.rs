@@ -86,7 +86,7 @@ fn check(cx: &mut Context<'_>) {
         // In a tie, the search from the end finds another name: `pcmk_of_action` is as close to `on` as to `off`.
         let is_evident = suggest(&name, facts::fence_parameters().iter().rev().copied())
             == Some(meant)
-            && cluster.device_parameter(device, meant).is_none()
+            && device.parameter(meant).is_none()
             && MalformedList::new(cluster, device, renamed).is_none();
         if let Some(place) = place.filter(|_| is_evident) {
             let mut edits = cluster.edits();

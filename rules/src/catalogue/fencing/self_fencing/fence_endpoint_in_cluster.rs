@@ -96,7 +96,7 @@ fn check_loopback<'c>(cx: &Context<'c>, device: &FenceDevice<'c>) -> Option<Find
         .known
         .filter(|agent| agent.libvirt || agent.is_onboard())?;
     let host = cx.cluster.first_parameter(device, &["ip", "ipaddr"])?;
-    let is_used = cx.cluster.device_parameter(device, "vsock").is_none();
+    let is_used = device.parameter("vsock").is_none();
     (is_used && is_loopback(host.value.as_str().trim())).then(|| {
         let message = format!(
             "{} connects to {}, so it reaches only the node it is running on",
@@ -105,7 +105,7 @@ fn check_loopback<'c>(cx: &Context<'c>, device: &FenceDevice<'c>) -> Option<Find
         );
         let finding = Finding::for_device(device, host.value.span(), message);
         // A port of its own can be a tunnel, or a virtual BMC.
-        match cx.cluster.device_parameter(device, "ipport") {
+        match device.parameter("ipport") {
             Some(_) => finding.uncertain(),
             None => finding,
         }
@@ -146,8 +146,7 @@ fn check_guest_endpoint<'c>(
 /// Returns a finding if the address of a BMC is that of another node in `corosync.conf`.
 fn check_board_address<'c>(cx: &Context<'c>, device: &FenceDevice<'c>) -> Option<Finding> {
     // A port of its own can be a virtual BMC on that node.
-    if cx.companions.corosync.is_empty() || cx.cluster.device_parameter(device, "ipport").is_some()
-    {
+    if cx.companions.corosync.is_empty() || device.parameter("ipport").is_some() {
         return None;
     }
 

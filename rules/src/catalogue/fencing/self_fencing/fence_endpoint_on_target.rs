@@ -113,11 +113,9 @@ fn node_name_as_address<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> 
 
 /// Returns a finding if `fence_pve` looks for a guest on a Proxmox node that has the name of a target.
 fn target_as_proxmox_node<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<Finding> {
-    let host = cluster.device_parameter(device, "pve_node")?;
+    let host = device.parameter("pve_node")?;
     let target = device.target(host.value.as_str())?;
-    if cluster.device_parameter(device, "pve_node_auto").is_some()
-        || cluster.target_node(target).is_none()
-    {
+    if device.parameter("pve_node_auto").is_some() || cluster.target_node(target).is_none() {
         return None;
     }
     let message = format!(

@@ -50,7 +50,7 @@ const WITHOUT_CLVMD: Version = Version::new(2, 0, 0);
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for device in cluster.fence_devices() {
-        let names_disks = cluster.device_parameter(device, "devices").is_some();
+        let names_disks = device.parameter("devices").is_some();
         let is_scsi = device.agent() == "fence_scsi";
         if !is_scsi || names_disks || cluster.version < WITHOUT_CLVMD {
             continue;

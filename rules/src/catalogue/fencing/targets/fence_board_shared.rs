@@ -64,7 +64,7 @@ fn check(cx: &mut Context<'_>) {
     let mut seen: HashMap<_, Vec<(Endpoint<'_>, &str, &str)>> =
         HashMap::with_capacity(cluster.fence_devices().len());
     for device in cluster.fence_devices() {
-        if !switches_one_machine(cluster, device) {
+        if !switches_one_machine(device) {
             continue;
         }
         let Some(endpoint) = cluster.endpoint(device) else {
@@ -87,7 +87,7 @@ fn check(cx: &mut Context<'_>) {
             }
         };
         // Nearly every BMC is used by one device, so reserve one entry.
-        let seen = seen.entry((endpoint.host.clone(), selectors(cluster, device)));
+        let seen = seen.entry((endpoint.host.clone(), selectors(device)));
         let seen = seen.or_insert_with(|| Vec::with_capacity(1));
         let taken = seen.iter().find(|(other, taken, _)| {
             other.is_same_as(&endpoint)
@@ -173,11 +173,8 @@ fn report_multiple_targets<'c>(
         "{} {extent}, but its BMC controls only one machine",
         quote_value(device.id())
     );
-    let ignores_list = device.targets == Targets::Any
-        && cx
-            .cluster
-            .device_parameter(device, "pcmk_host_check")
-            .is_some();
+    let ignores_list =
+        device.targets == Targets::Any && device.parameter("pcmk_host_check").is_some();
     let help = if ignores_list {
         "remove `pcmk_host_check`, and list only the BMC's own node in `pcmk_host_list`"
     } else {
@@ -211,11 +208,11 @@ fn selected_by_ban<'c>(
 
 /// Returns whether the agent controls only the machine that contains the BMC. An agent with a `list` action manages
 /// several.
-fn switches_one_machine(cluster: &Cluster<'_>, device: &FenceDevice<'_>) -> bool {
+fn switches_one_machine(device: &FenceDevice<'_>) -> bool {
     let lists = !device.lacks(FenceAction::List);
     let is_board = |agent: &FenceAgent| agent.is_onboard() && (!lists || agent.targets.is_some());
     // With `pcmk_host_argument=ipport`, the host map selects a BMC for each target.
-    let argument = cluster.device_parameter(device, "pcmk_host_argument");
+    let argument = device.parameter("pcmk_host_argument");
     let is_selected = argument.is_some_and(|argument| SELECTORS.contains(&argument.value.as_str()));
     device.known.is_some_and(is_board) && !is_selected
 }

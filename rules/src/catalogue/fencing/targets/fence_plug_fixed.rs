@@ -262,7 +262,7 @@ fn lists_other_node<'c>(
     device: &FenceDevice<'c>,
     plug: &str,
 ) -> Option<bool> {
-    if device.agent() != "fence_gce" || cluster.device_parameter(device, "zone").is_none() {
+    if device.agent() != "fence_gce" || device.parameter("zone").is_none() {
         return Some(true);
     }
     // No zone helps a node that every device misses.
@@ -270,14 +270,14 @@ fn lists_other_node<'c>(
         return Some(true);
     }
 
-    let own_zones = zones(cluster, device)?;
+    let own_zones = zones(device)?;
     let mut located = BTreeSet::from([plug]);
     for other in cluster.fence_devices() {
         let machine =
             configured_plug(cluster, other).or(other.only_target().map(|target| target.name));
         if other.agent() == device.agent()
             && let Some(machine) = machine.filter(|machine| *machine != plug)
-            && let Some(other_zones) = zones(cluster, other)
+            && let Some(other_zones) = zones(other)
         {
             if !own_zones.is_disjoint(&other_zones) {
                 return Some(true);
@@ -309,8 +309,8 @@ fn has_node_without_plug(cluster: &Cluster<'_>) -> bool {
 }
 
 /// Returns the zones of a `fence_gce` device, if they are known.
-fn zones<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<BTreeSet<&'c str>> {
-    let zone = cluster.device_parameter(device, "zone")?;
+fn zones<'c>(device: &FenceDevice<'c>) -> Option<BTreeSet<&'c str>> {
+    let zone = device.parameter("zone")?;
     (!zone.is_hidden() && !zone.conditional).then(|| zone.value.as_str().split(',').collect())
 }
 

@@ -241,14 +241,11 @@ fn separates_guests(cluster: &Cluster<'_>, plugs: &[Plug<'_>]) -> bool {
 }
 
 /// Identifies the account of a cloud device by its agent and sorted parameters, excluding the plug and targets.
-fn cloud_account<'c>(
-    cluster: &Cluster<'c>,
-    device: &FenceDevice<'c>,
-) -> Option<Vec<(&'c str, &'c str)>> {
+fn cloud_account<'c>(device: &FenceDevice<'c>) -> Option<Vec<(&'c str, &'c str)>> {
     device
         .known
         .filter(|agent| agent.through == Some(Through::Cloud) || agent.name == "fence_kubevirt")?;
-    let settings = cluster.parameters_of(device).into_iter();
+    let settings = device.parameters().iter();
     let read = settings.filter(|setting| {
         !setting.name.starts_with("pcmk_")
             && !matches!(setting.name, "plug" | "port" | "uuid" | "delay")
@@ -263,11 +260,11 @@ fn cloud_account<'c>(
 
 /// Identifies the `fence_virtd` that a device reaches, by the settings that can select another one. `None` for other
 /// agents, and if a value is unknown.
-fn virt_daemon<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<Vec<&'c str>> {
+fn virt_daemon<'c>(device: &FenceDevice<'c>) -> Option<Vec<&'c str>> {
     // The defaults are from `fence_xvm -h` and `fence_virt -h`. For `fence_virt`, a value also selects the kind of channel.
     const KEY: (&str, &str) = ("key_file", "/etc/cluster/fence_xvm.key");
     const PORT: (&str, &str) = ("ipport", "1229");
-    let value = |name, default| match cluster.device_parameter(device, name) {
+    let value = |name, default| match device.parameter(name) {
         Some(setting) if setting.conditional || setting.is_hidden() => None,
         Some(setting) => Some(setting.value.as_str()),
         None => Some(default),
@@ -312,13 +309,13 @@ fn plug_namespaces<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Vec<P
     let endpoint = cluster
         .endpoint(device)
         .filter(|it| it.through != Through::Cloud)
-        .map(|it| PlugNamespace::Endpoint(it.through, it.host, selectors(cluster, device)));
-    let account = cloud_account(cluster, device).map(PlugNamespace::Account);
+        .map(|it| PlugNamespace::Endpoint(it.through, it.host, selectors(device)));
+    let account = cloud_account(device).map(PlugNamespace::Account);
     let own = PlugNamespace::Device(device.id());
     // Each host of a Proxmox cluster switches the machines of all.
     let agent = matches!(device.agent(), "fence_aws" | "fence_pve")
         .then(|| PlugNamespace::Agent(device.agent()));
-    let daemon = virt_daemon(cluster, device).map(PlugNamespace::VirtDaemon);
+    let daemon = virt_daemon(device).map(PlugNamespace::VirtDaemon);
     [Some(own), endpoint, account, agent, daemon]
         .into_iter()
         .flatten()

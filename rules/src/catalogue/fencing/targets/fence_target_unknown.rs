@@ -84,7 +84,7 @@ fn check(cx: &mut Context<'_>) {
     let mut suggestions = SuggestionBudget::new();
     for device in cluster.fence_devices() {
         if let Some(wrong) = cx.wrong_target(device).filter(|wrong| wrong.is_endpoint) {
-            cx.report(endpoint_finding(cluster, device, &wrong));
+            cx.report(endpoint_finding(device, &wrong));
         }
         let targets = device.known_targets().iter();
         let unknown: Vec<_> = targets
@@ -170,7 +170,7 @@ fn domain_finding<'c>(
         "if {name} is the domain of {owner}, {edit}; if it has left the cluster, remove the {object}"
     );
     let finding = Finding::for_device(device, target.span, message).help(help);
-    Some(match (guess, cluster.device_parameter(device, list)) {
+    Some(match (guess, device.parameter(list)) {
         (Some(node), _) => finding.corrected_by(target.span, node),
         (None, Some(setting)) if names_no_node => finding.corrected_by_other_value(&setting),
         _ => finding,
@@ -178,11 +178,7 @@ fn domain_finding<'c>(
 }
 
 /// Creates the finding for a list that names the BMC or hypervisor. There is no command: the node is inferred.
-fn endpoint_finding<'c>(
-    cluster: &Cluster<'c>,
-    device: &FenceDevice<'c>,
-    wrong: &WrongTarget<'c>,
-) -> Finding {
+fn endpoint_finding<'c>(device: &FenceDevice<'c>, wrong: &WrongTarget<'c>) -> Finding {
     let id = quote_value(device.id());
     let list = wrong.target.parameter;
     let message = format!(
@@ -202,7 +198,7 @@ fn endpoint_finding<'c>(
     }
 
     let finding = finding.help(format!("list the nodes that {id} controls in `{list}`"));
-    match cluster.device_parameter(device, list) {
+    match device.parameter(list) {
         Some(setting) => finding.corrected_by_other_value(&setting),
         None => finding,
     }
@@ -348,7 +344,7 @@ fn correct_dns_domains<'c>(
     meant: &[Option<&str>],
 ) -> Option<Change> {
     let parameter = unknown.first()?.parameter;
-    let settings = cluster.parameters_of(device).into_iter();
+    let settings = device.parameters().iter();
     let mut lists =
         settings.filter(|it| it.name == parameter || syntax_of(device, it.name).is_some());
     let list = lists

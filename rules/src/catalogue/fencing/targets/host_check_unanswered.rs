@@ -50,7 +50,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(agent) = device.resource.agent() else {
             continue;
         };
-        let Some(setting) = cluster.device_parameter(device, "pcmk_host_check") else {
+        let Some(setting) = device.parameter("pcmk_host_check") else {
             continue;
         };
 
@@ -59,7 +59,7 @@ fn check(cx: &mut Context<'_>) {
             "status" => (FenceAction::Status, "pcmk_status_action"),
             _ => continue,
         };
-        let is_replaced = cluster.device_parameter(device, other).is_some();
+        let is_replaced = device.parameter(other).is_some();
         if setting.conditional || !device.lacks(action) || is_replaced {
             continue;
         }

@@ -46,7 +46,7 @@ pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for device in cluster.fence_devices() {
-        let Some(setting) = cluster.device_parameter(device, "pcmk_host_check") else {
+        let Some(setting) = device.parameter("pcmk_host_check") else {
             continue;
         };
 

@@ -47,8 +47,8 @@ pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for device in cluster.fence_devices() {
-        let list = cluster.device_parameter(device, "pcmk_host_list");
-        let check = cluster.device_parameter(device, "pcmk_host_check");
+        let list = device.parameter("pcmk_host_list");
+        let check = device.parameter("pcmk_host_check");
         let (Some(list), Some(check)) = (list, check) else {
             continue;
         };

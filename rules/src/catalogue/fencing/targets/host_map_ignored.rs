@@ -59,15 +59,15 @@ pub(crate) const TRAITS: Traits = Traits {
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for device in cluster.fence_devices() {
-        let map = cluster.device_parameter(device, "pcmk_host_map");
+        let map = device.parameter("pcmk_host_map");
         let Some(map) = map.filter(|_| device.agent().starts_with("external/")) else {
             continue;
         };
 
         let entries = cib_model::cluster::host_map_entries(map.value.as_str(), cluster.version);
         // A map that only repeats `hostlist=node1:vm1` does no harm.
-        let own = cluster
-            .device_parameter(device, "hostlist")
+        let own = device
+            .parameter("hostlist")
             .filter(|_| syntax_of(device, "hostlist") == Some(Syntax::Domains));
         if own.is_some_and(|list| list.is_hidden()) {
             continue;

@@ -59,7 +59,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(upgrade) = later else { return };
 
     for device in cluster.fence_devices() {
-        let Some(map) = cluster.device_parameter(device, "pcmk_host_map") else {
+        let Some(map) = device.parameter("pcmk_host_map") else {
             continue;
         };
 

@@ -95,7 +95,7 @@ fn check(cx: &mut Context<'_>) {
         } else {
             "pcmk_delay_base"
         };
-        let setting = cluster.device_parameter(device, name);
+        let setting = device.parameter(name);
         let Some(setting) = setting.filter(|_| most >= timeout) else {
             continue;
         };

@@ -60,7 +60,7 @@ fn check(cx: &mut Context<'_>) {
     };
 
     for device in cluster.fence_devices() {
-        let parameter = |name| cluster.device_parameter(device, name);
+        let parameter = |name| device.parameter(name);
         let check =
             parameter("pcmk_host_check").map(|check| check.value.as_str().to_ascii_lowercase());
         let has_list = parameter("pcmk_host_list")

@@ -147,7 +147,7 @@ fn check_agent_delays<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Op
     delay.or(wait).or(timeout)?;
     let requested = cluster.uniform_requested_action(device)?;
     let limit = requested.timeout?;
-    let method = cluster.device_parameter(device, "method");
+    let method = device.parameter("method");
     let cycles = method.is_some_and(|method| method.value.as_str() == "cycle");
     let switches = if requested.action == "reboot" && !cycles {
         2
@@ -218,7 +218,7 @@ fn timeout_action(requested: &RequestedAction<'_>) -> &'static str {
 /// Returns a finding if `login_timeout` is at least as long as the monitor timeout.
 fn check_login_timeout<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<Finding> {
     let (login, place) = cluster.agent_seconds(device, "login_timeout")?;
-    let monitor = cluster.device_parameter(device, "pcmk_monitor_timeout")?;
+    let monitor = device.parameter("pcmk_monitor_timeout")?;
     let limit = cluster.device_timeout(monitor.value.as_str())?;
     let is_limited = cluster.agent_limits_itself(device);
     if !is_limited || Duration::from_seconds(login) < limit || monitor.conditional {

@@ -81,7 +81,7 @@ fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for device in cluster.fence_devices() {
         for name in TIMEOUTS {
-            let setting = cluster.device_parameter(device, name);
+            let setting = device.parameter(name);
             if let Some(finding) =
                 setting.and_then(|setting| check_timeout_unit(cluster, device, &setting))
             {

@@ -62,7 +62,7 @@ fn check(cx: &mut Context<'_>) {
     }
 
     for device in cluster.fence_devices() {
-        let parameter = |name| cluster.device_parameter(device, name);
+        let parameter = |name| device.parameter(name);
         let Some(timeout) = parameter("pcmk_reboot_timeout") else {
             continue;
         };

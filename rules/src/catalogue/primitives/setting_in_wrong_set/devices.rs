@@ -49,7 +49,7 @@ pub(super) fn check_pair<'c>(
         "{quoted} has no effect as a {place} of {}: it is a fence device parameter",
         quote_value(device.id())
     );
-    let finding = moved_to_device(cluster, device, pair, message)?;
+    let finding = moved_to_device(device, pair, message)?;
     if finding.changes.is_empty() {
         return Some(finding);
     }
@@ -69,9 +69,8 @@ fn is_agent_parameter(device: &FenceDevice<'_>, name: &str) -> bool {
 }
 
 /// Creates the finding for a pair that belongs among the parameters of `device`, unless these have the same value.
-pub(super) fn moved_to_device<'c>(
-    cluster: &Cluster<'c>,
-    device: &FenceDevice<'c>,
+pub(super) fn moved_to_device(
+    device: &FenceDevice<'_>,
     pair: &NvPair<'_>,
     message: String,
 ) -> Option<Finding> {
@@ -80,7 +79,7 @@ pub(super) fn moved_to_device<'c>(
     let name = written.as_str();
     let quoted = quote_value(written.as_str());
     let finding = Finding::for_device(device, written.span(), message);
-    if let Some(own) = cluster.device_parameter(device, name) {
+    if let Some(own) = device.parameter(name) {
         if own.value.as_str() == value {
             return None;
         }

@@ -65,11 +65,11 @@ fn check_pair<'c>(
             "{quoted} does not affect fencing when set on {}: it is a fence device parameter",
             place()
         );
-        return moved_to_device(cluster, device, pair, message);
+        return moved_to_device(device, pair, message);
     }
     if is_parameter {
         // An operation may override a parameter on purpose.
-        if cluster.parameter(primitive, name).is_some() {
+        if primitive.parameter(name).is_some() {
             return None;
         }
         let message = format!("parameter {quoted} applies only to {}", place());

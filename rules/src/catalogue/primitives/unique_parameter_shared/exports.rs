@@ -32,7 +32,7 @@ impl<'c> Export<'c> {
         }
 
         let known = |name| {
-            cluster.parameter(primitive, name).filter(|setting| {
+            primitive.parameter(name).filter(|setting| {
                 !setting.conditional && !setting.is_hidden() && !setting.value.as_str().is_empty()
             })
         };

@@ -2,6 +2,8 @@
 
 use std::fmt::Write as _;
 
+use cib_tests::xml::{PrimitiveXml, nvset};
+
 use super::edits::{Edit, Scope};
 use crate::drill::prepared::with_status;
 
@@ -176,9 +178,10 @@ impl Place {
 }
 
 fn primitive(id: &str, agent: &str, children: &str) -> String {
-    format!(
-        r#"<primitive id="{id}" class="ocf" provider="pacemaker" type="{agent}">{children}<operations><op id="{id}-monitor" name="monitor" interval="30s"/></operations></primitive>"#
-    )
+    PrimitiveXml::new(id, &format!("ocf:pacemaker:{agent}"))
+        .child(children)
+        .monitor(r#"interval="30s""#)
+        .to_string()
 }
 
 /// Writes a set with the `given` pairs, of which an edit can replace one.
@@ -187,16 +190,9 @@ fn attribute_set(edit: Option<&Edit>, tag: &str, id: &str, given: &[(&str, &str)
         .iter()
         .copied()
         .filter(|(name, _)| edit.is_none_or(|edit| edit.name != *name));
-    let mut pairs = String::new();
-    for (name, value) in kept.chain(edit.map(|edit| (edit.name, edit.value))) {
-        write!(
-            pairs,
-            r#"<nvpair id="{id}-{name}" name="{name}" value="{value}"/>"#
-        )
-        .unwrap();
-    }
+    let pairs = Vec::from_iter(kept.chain(edit.map(|edit| (edit.name, edit.value))));
     if pairs.is_empty() {
-        return pairs;
+        return String::new();
     }
-    format!(r#"<{tag} id="{id}">{pairs}</{tag}>"#)
+    nvset(tag, id, &pairs)
 }

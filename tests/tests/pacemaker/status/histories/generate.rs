@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 use cib_tests::random::Random;
+use cib_tests::xml::nvpair;
 
 pub(super) const NODES: [&str; 3] = ["n1", "n2", "n3"];
 
@@ -29,10 +30,6 @@ const FAILURES: [(i64, i64); 16] = [
     (2, 1), (2, 198), (7, 5), (8, 1), (11, 1),
 ];
 
-fn pair(id: &str, name: &str, value: &str) -> String {
-    format!(r#"<nvpair id="{id}-{name}" name="{name}" value="{value}"/>"#)
-}
-
 fn operation(random: &mut Random, (name, interval, role): (&str, u64, &str)) -> String {
     let id = format!("op-{name}-{interval}");
     let on_fail = random.pick(&ON_FAIL);
@@ -41,7 +38,7 @@ fn operation(random: &mut Random, (name, interval, role): (&str, u64, &str)) -> 
         0..4 => format!(r#"{start} on-fail="{on_fail}"/>"#),
         4 => format!(
             r#"{start}><meta_attributes id="{id}-meta">{}</meta_attributes></op>"#,
-            pair(&id, "on-fail", on_fail)
+            nvpair(&id, "on-fail", on_fail)
         ),
         5 if interval > 0 => format!(r#"{start} enabled="false"/>"#),
         6..9 if interval == 0 => String::new(),
@@ -144,7 +141,7 @@ fn random_history(random: &mut Random, node: &str, is_promotable: bool, is_used:
         recorder.pass_time(random);
         recorder.record(operations.next().unwrap(), (-1, 193));
     }
-    let mut attributes = pair(node, "master-r", "5");
+    let mut attributes = nvpair(node, "master-r", "5");
     for (operation, (count, time)) in &recorder.counts {
         for (name, value) in [("fail-count", i64::from(*count)), ("last-failure", *time)] {
             let _ = write!(
@@ -186,7 +183,7 @@ fn random_resource(random: &mut Random, is_promotable: bool) -> String {
         .into_iter()
         .filter(|(times, ..)| random.once_in(*times));
     let meta: String = settings
-        .map(|(_, name, value)| pair("r", name, value))
+        .map(|(_, name, value)| nvpair("r", name, value))
         .collect();
     let primitive = format!(
         r#"<primitive id="r" class="ocf" provider="pacemaker" type="Stateful"><meta_attributes id="r-meta">{meta}</meta_attributes><operations>{operations}</operations></primitive>"#
@@ -194,7 +191,7 @@ fn random_resource(random: &mut Random, is_promotable: bool) -> String {
     if !is_promotable {
         return primitive;
     }
-    let meta = pair("c", "promotable", "true");
+    let meta = nvpair("c", "promotable", "true");
     format!(
         r#"<clone id="c"><meta_attributes id="c-meta">{meta}</meta_attributes>{primitive}</clone>"#
     )
@@ -202,7 +199,7 @@ fn random_resource(random: &mut Random, is_promotable: bool) -> String {
 
 pub(crate) fn random_cib(random: &mut Random) -> String {
     let is_promotable = random.once_in(3);
-    let fencing = pair(
+    let fencing = nvpair(
         "o",
         "stonith-enabled",
         random.pick::<&str>(&["true", "false"]),
@@ -210,7 +207,7 @@ pub(crate) fn random_cib(random: &mut Random) -> String {
     let resource = random_resource(random, is_promotable);
     let default = random
         .once_in(3)
-        .then(|| pair("d", "on-fail", random.pick::<&str>(&ON_FAIL)));
+        .then(|| nvpair("d", "on-fail", random.pick::<&str>(&ON_FAIL)));
     let (mut nodes, mut states) = (String::new(), String::new());
     for node in NODES {
         let is_used = node == "n1" || random.once_in(if is_promotable { 2 } else { 6 });

@@ -8,18 +8,18 @@ use cib_model::input::Translation;
 use cib_model::xml::XmlRecovery;
 use self_cell::self_cell;
 
-use super::{AnalysedCib, Analysis};
+use super::{Analysis, OwnedCluster};
 use crate::linter::related::RelatedFiles;
 use crate::linter::{Config, Linter};
 
 /// The CIB file of a cluster, with its translation and its related files.
 #[derive(Clone)]
-pub(crate) struct AnalysedFile {
+pub struct LoadedFile {
     /// The file as the user wrote it.
     pub(crate) source: SourceFile,
     files: Arc<Files>,
     /// `None` if the XML, or that of the translation, is malformed.
-    cib: Option<AnalysedCib>,
+    cib: Option<OwnedCluster>,
     /// What can be recovered from a file with malformed XML.
     pub(in crate::linter) recovery: Option<Arc<XmlRecovery>>,
 }
@@ -45,7 +45,7 @@ self_cell!(
     }
 );
 
-impl AnalysedFile {
+impl LoadedFile {
     /// Reads a CIB. `sources` has the files of its cluster, whose positions the findings refer to.
     pub(crate) fn new(source: &SourceFile, sources: &[SourceFile], config: &Config) -> Self {
         Self::with_translator(source, sources, config, &|related| {
@@ -79,12 +79,12 @@ impl AnalysedFile {
         };
         let related = file.related();
         let cib = match file.translation() {
-            Some(translation) => AnalysedCib::new(
+            Some(translation) => OwnedCluster::new(
                 translation.source().clone(),
                 |xml| translation.parse_xml(xml).map_err(|_| None),
                 |parsed| related.cluster(parsed, config),
             ),
-            None => AnalysedCib::new(
+            None => OwnedCluster::new(
                 source.clone(),
                 |xml| WellFormed::read(xml).map(WellFormed::parse).map_err(Some),
                 |parsed| related.cluster(parsed, config),
@@ -98,7 +98,7 @@ impl AnalysedFile {
     }
 
     /// Returns the XML file that has the text of an edited copy. This file must be XML too.
-    pub(crate) fn with_cib(&self, copy: AnalysedCib) -> Self {
+    pub(crate) fn with_cib(&self, copy: OwnedCluster) -> Self {
         Self {
             source: copy.cluster().parsed().source.clone(),
             files: Arc::clone(&self.files),
@@ -123,7 +123,7 @@ impl AnalysedFile {
     }
 
     /// Returns `None` if the XML is malformed.
-    pub(crate) fn cib(&self) -> Option<&AnalysedCib> {
+    pub(crate) fn cib(&self) -> Option<&OwnedCluster> {
         self.cib.as_ref()
     }
 

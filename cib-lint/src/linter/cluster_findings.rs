@@ -5,7 +5,7 @@ use super::diagnostic::Diagnostic;
 
 /// The findings about one cluster.
 #[derive(Default)]
-pub(super) struct Found {
+pub(super) struct ClusterFindings {
     /// One list for each selected rule, in their order.
     pub(super) by_rule: Vec<Diagnostics>,
     /// The findings of the core rules that are not selected.
@@ -14,7 +14,7 @@ pub(super) struct Found {
     pub(super) other: Diagnostics,
 }
 
-impl Found {
+impl ClusterFindings {
     pub(super) fn iter_mut(&mut self) -> impl Iterator<Item = &mut Diagnostic> {
         let lists = self.by_rule.iter_mut();
         lists.chain([&mut self.ignored, &mut self.other]).flatten()
@@ -30,7 +30,7 @@ impl Found {
     }
 }
 
-impl From<Diagnostics> for Found {
+impl From<Diagnostics> for ClusterFindings {
     fn from(other: Diagnostics) -> Self {
         Self {
             other,

@@ -12,7 +12,7 @@ use super::AnalysisCache;
 use crate::linter::Config;
 
 self_cell!(
-    struct OwnedParsed {
+    struct ParsedCell {
         owner: SourceFile,
         #[covariant]
         dependent: Parsed,
@@ -20,8 +20,8 @@ self_cell!(
 );
 
 self_cell!(
-    struct OwnedCluster {
-        owner: OwnedParsed,
+    struct ClusterCell {
+        owner: ParsedCell,
         #[covariant]
         dependent: Cluster,
     }
@@ -29,19 +29,19 @@ self_cell!(
 
 /// An XML text as Pacemaker interprets it, and the results of the rules that have run on it. Clones share both.
 #[derive(Clone)]
-pub(crate) struct AnalysedCib {
-    cluster: Arc<OwnedCluster>,
+pub(crate) struct OwnedCluster {
+    cluster: Arc<ClusterCell>,
     pub(crate) cache: Arc<AnalysisCache>,
 }
 
-impl AnalysedCib {
+impl OwnedCluster {
     pub(super) fn new<E>(
         xml: SourceFile,
         parse: impl FnOnce(&SourceFile) -> Result<Parsed<'_>, E>,
         interpret: impl for<'c> FnOnce(&'c Parsed<'c>) -> Cluster<'c>,
     ) -> Result<Self, E> {
-        let parsed = OwnedParsed::try_new(xml, parse)?;
-        let cluster = OwnedCluster::new(parsed, |parsed| interpret(parsed.borrow_dependent()));
+        let parsed = ParsedCell::try_new(xml, parse)?;
+        let cluster = ClusterCell::new(parsed, |parsed| interpret(parsed.borrow_dependent()));
         Ok(Self {
             cluster: Arc::new(cluster),
             cache: Arc::default(),
