@@ -180,7 +180,7 @@ impl Linter {
         };
         if !fixed.applied.is_empty() {
             let effect = file
-                .cib()
+                .owned_cluster()
                 .and_then(|result| rounds.total_effect(result))
                 .map(|effect| effect.redacted(&Secrets::of([source, &fixed.source])));
             fixed.effect_description = effect.as_ref().map(describe_effect);

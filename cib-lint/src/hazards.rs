@@ -26,7 +26,7 @@ pub use crate::compare::consequences::gates::StatedDelays;
 use crate::compare::consequences::gates::{ChangeGate, Reaction, reaction};
 use crate::compare::consequences::splits::RACE_RULES;
 use crate::compare::services::Services;
-use crate::compare::side::{NewSide, Side};
+use crate::compare::side::{ComparisonMode, Side};
 use crate::compare::{CompareError, Consequence, ConsequenceKind, DiffReport, build};
 use crate::linter::Linter;
 use crate::linter::analysis::LoadedFile;
@@ -213,7 +213,7 @@ impl ChangeReview {
         new: &[SourceFile],
         linter: &Linter,
     ) -> Result<Self, CompareError> {
-        build::load(old, new, NewSide::Change, linter, |old, new| {
+        build::load(old, new, ComparisonMode::Change, linter, |old, new| {
             let diff = compare(old, new, FailoverCheck::Constraints, linter)?;
             Ok(Self::of_sides(old, new, &diff, ANY_PROGRAM, linter))
         })
@@ -241,7 +241,7 @@ impl ChangeReview {
         build::load_reusing(
             sources,
             [Some(old), Some(new)],
-            NewSide::Change,
+            ComparisonMode::Change,
             linter,
             |old, new| {
                 let diff = match diff {

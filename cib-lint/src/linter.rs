@@ -1,7 +1,7 @@
 //! Runs the rules on source files and builds the report.
 //!
-//! Every lint starts at [`Linter::lint`]. From there, [`clusters`] sorts the sources, [`loading`] or [`translated`] parses each
-//! CIB, and [`running`] calls the rules and orders the steps for one CIB. [`run`](crate::run) has the steps that follow.
+//! Every lint starts at [`Linter::lint`]. From there, [`clusters`] sorts the sources, [`loading`] or [`translated`] picks the
+//! XML of each [`LoadedFile`] that the rules see, and [`running`] calls the rules and orders the steps for one CIB. [`run`](crate::run) has the steps that follow.
 //!
 //! | module | contents |
 //! |---|---|
@@ -125,7 +125,7 @@ impl Linter {
         options: LintOptions,
     ) -> Review {
         let loaded = loaded.cloned().or_else(|| self.load(sources));
-        let mut review = self.run_rules(sources, loaded.as_ref(), options);
+        let mut review = self.lint_clusters(sources, loaded.as_ref(), options);
         if options.detail != Detail::Brief {
             review.compute_fingerprints(sources);
         }

@@ -53,7 +53,7 @@ pub use concise::concise_review;
 #[cfg(feature = "miette")]
 pub use diagnostics::diagnostics;
 #[cfg(feature = "cli")]
-pub(crate) use fancy::fancy_change;
+pub(crate) use fancy::write_fancy;
 #[cfg(feature = "cli")]
 pub use fancy::{TerminalOptions, TextOptions, fancy_review};
 pub use github::github_review;

@@ -3,11 +3,11 @@
 pub(super) mod catalogue;
 pub(super) mod check;
 pub(super) mod checksum;
-mod coverage;
 pub(super) mod diff;
 pub(super) mod drill;
 pub(super) mod export;
 pub(super) mod fencing;
+mod file_tally;
 mod fix;
 pub(super) mod init;
 pub(super) mod needs;

@@ -178,7 +178,7 @@ fn write_as(
     let sources = &reported.sources;
     match format {
         // This is `--format text`.
-        Format::Fancy => render::fancy_change(
+        Format::Fancy => render::write_fancy(
             review,
             reported.change().as_ref(),
             sources,

@@ -1,4 +1,4 @@
-//! Builds the report from the model's comparison: adds line numbers, and redacts secrets.
+//! Loads both sides, has the model compare them, and builds the report, with line numbers and without secrets.
 
 use std::cell::Cell;
 use std::collections::BTreeMap;
@@ -20,7 +20,7 @@ use super::notes::Notes;
 use super::obstacle::Obstacle;
 use super::script::ScriptStep;
 use super::services::Services;
-use super::side::{NewSide, Side};
+use super::side::{ComparisonMode, Side};
 use super::{
     Action, Cause, Change, ChangeKind, CompareError, DeferredActions, DiffReport, NodeAction,
     NodeActionKind, Object, Property, Start, Trap, damage, outdated, script, unmodelled,
@@ -41,14 +41,14 @@ impl DiffReport {
         linter: &Linter,
     ) -> Result<Self, CompareError> {
         let [old, new] = [old, new].map(|side| whole::joined(side, linter.config()));
-        Self::between([&old, &new], None, NewSide::Change, linter)
+        Self::between([&old, &new], None, ComparisonMode::Change, linter)
     }
 
     /// `loaded` is the old XML file, if an earlier step has read it with the same files and settings.
     pub(super) fn between(
         sides: [&[SourceFile]; 2],
         loaded: Option<&LoadedFile>,
-        kind: NewSide,
+        kind: ComparisonMode,
         linter: &Linter,
     ) -> Result<Self, CompareError> {
         load_reusing(sides, [loaded, None], kind, linter, |old, new| {
@@ -64,7 +64,7 @@ impl DiffReport {
             let (before, after) = (old.project.cluster, new.project.cluster);
             let mut new_status = NewStatus::default();
             let mut preconditions = BTreeMap::new();
-            if kind == NewSide::Reviewed {
+            if kind == ComparisonMode::Reviewed {
                 new_status = apply_new_status(&mut diff, before, after, &options);
                 preconditions = outage_preconditions(&diff, before, after, &options);
             }
@@ -78,7 +78,7 @@ impl DiffReport {
                 report.notes.push(swap.help.clone());
             }
             // A review shows the findings of its own lint.
-            if kind != NewSide::Reviewed {
+            if kind != ComparisonMode::Reviewed {
                 raise_severities(&mut report.consequences, || new.review(old, linter));
                 raise_severities(&mut report.better, || old.review(new, linter));
             }
@@ -195,7 +195,7 @@ impl DiffReport {
 pub(crate) fn load<T>(
     old: &[SourceFile],
     new: &[SourceFile],
-    kind: NewSide,
+    kind: ComparisonMode,
     linter: &Linter,
     read: impl FnOnce(&Side<'_, '_>, &Side<'_, '_>) -> Result<T, CompareError>,
 ) -> Result<T, CompareError> {
@@ -206,7 +206,7 @@ pub(crate) fn load<T>(
 pub(crate) fn load_reusing<T>(
     [old, new]: [&[SourceFile]; 2],
     kept: [Option<&LoadedFile>; 2],
-    kind: NewSide,
+    kind: ComparisonMode,
     linter: &Linter,
     read: impl FnOnce(&Side<'_, '_>, &Side<'_, '_>) -> Result<T, CompareError>,
 ) -> Result<T, CompareError> {
@@ -231,7 +231,7 @@ pub(crate) fn load_reusing<T>(
         let is_script = Cell::new(false);
         let refusal = Cell::new(None);
         let translate = |source: &SourceFile, context: &CrmContext| {
-            if kind != NewSide::Change || is_other_version(source, old_project) {
+            if kind != ComparisonMode::Change || is_other_version(source, old_project) {
                 return read_alone(source, context);
             }
 

@@ -1,5 +1,5 @@
-//! Compares one cluster of a change that can touch several, such as a pull request. Each gets a report, even if it is new,
-//! is deleted, or cannot be compared.
+//! Compares the files of one cluster. In a change that touches several, such as a pull request, each gets a report, even if it
+//! is new, is deleted, or cannot be compared.
 
 use std::collections::BTreeSet;
 
@@ -8,7 +8,7 @@ use cib_model::internal::{Budget, Play};
 
 use super::obstacle::Obstacle;
 use super::services::Services;
-use super::side::NewSide;
+use super::side::ComparisonMode;
 #[cfg(feature = "cli")]
 use super::{Change, ChangeKind, Object, consequences::findings::describe_finding};
 use super::{CompareError, Consequence, DiffReport};
@@ -41,7 +41,7 @@ impl DiffReport {
     pub(crate) fn of_versions(
         old: &[SourceFile],
         new: &[SourceFile],
-        kind: NewSide,
+        kind: ComparisonMode,
         linter: &Linter,
     ) -> Result<Self, CompareError> {
         if old
@@ -73,7 +73,7 @@ impl DiffReport {
     pub(crate) fn of_files(
         old: &[SourceFile],
         new: &[SourceFile],
-        kind: NewSide,
+        kind: ComparisonMode,
         linter: &Linter,
     ) -> Result<Self, CompareError> {
         let is_joined = old
@@ -120,7 +120,7 @@ impl DiffReport {
             return report;
         }
 
-        Self::of_versions(old, new, NewSide::Reviewed, linter).unwrap_or_else(|error| {
+        Self::of_versions(old, new, ComparisonMode::Reviewed, linter).unwrap_or_else(|error| {
             let text = error.to_string();
             let reason = text.lines().next().unwrap_or_default();
             // In git, both versions of a file have the same name.

@@ -1,5 +1,5 @@
 //! The one list of what a change does to a cluster. Every gate reads this list, and asks [`gates::reaction`] what to do with
-//! each entry.
+//! each entry. Only `--fail-on change` and `unknown` look at other parts of the report.
 //!
 //! `kind` and `gates` define the kinds and that table. Each other part finds the consequences of one subject.
 //! A costly search runs only if the gate that asks reacts to its result. `hazards` gives the entries for `--fix` and cib-gen their

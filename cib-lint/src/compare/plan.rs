@@ -6,7 +6,7 @@ use cib_model::plan::{Plan, PlanError, PlanFormat, PlanOptions};
 
 use super::consequences::findings::remove_accepted;
 use super::files::changed_files;
-use super::side::NewSide;
+use super::side::ComparisonMode;
 use super::{CompareError, DiffReport, build, damage, outdated, rows, script};
 use crate::linter::{LintOptions, Linter, whole};
 use crate::report::identity::Identity;
@@ -49,72 +49,79 @@ pub(crate) fn reviewed_plan(
     format: PlanFormat,
     prune: bool,
 ) -> Result<ReviewedPlan, CompareError> {
-    build::load(old_files, new_files, NewSide::Change, linter, |old, new| {
-        if new.project.translation.is_some_and(acts_on_cluster) {
-            return Err(PlanError::Refused(
-                "the script does more than change the configuration".to_owned(),
-            )
-            .into());
-        }
-
-        for source in [old.project.source, new.project.source] {
-            if let Some(error) = source.invalid_bytes() {
-                return Err(PlanError::Refused(error.to_string()).into());
+    build::load(
+        old_files,
+        new_files,
+        ComparisonMode::Change,
+        linter,
+        |old, new| {
+            if new.project.translation.is_some_and(acts_on_cluster) {
+                return Err(PlanError::Refused(
+                    "the script does more than change the configuration".to_owned(),
+                )
+                .into());
             }
-        }
-        if let Some(damage) = damage::warnings(old.project, new.project).pop() {
-            return Err(PlanError::Refused(damage).into());
-        }
 
-        let mut options = PlanOptions::default();
-        options.diff = old.with_files(old, linter.config().diff_options());
-        options.prune = prune;
-        let mut plan = Plan::new(
-            old.project.cluster.parsed(),
-            new.project.cluster.parsed(),
-            format,
-            &options,
-        )?;
-
-        let (programs, _) = script::programs(new.project);
-        if !programs.is_empty() {
-            let names = script::names(&programs);
-            plan.notes.push(format!(
-                "the plan leaves out the commands that are not followed: {names}"
-            ));
-        }
-
-        for file in changed_files(old, new) {
-            plan.notes.push(format!(
-                "{} differs, but a plan changes only the CIB",
-                file.id
-            ));
-        }
-
-        let cib = old.project.cluster.cib;
-        let sides = [
-            &whole::joined(old_files, linter.config()),
-            std::slice::from_ref(&plan.result),
-        ];
-        let mut report = DiffReport::between(sides, old.project.loaded, NewSide::Change, linter)?;
-        // The result has no comments from the new files, and so none of their allows.
-        remove_accepted(&mut report.consequences, || {
-            if !new.project.cluster.parsed().is_script {
-                return new.findings(old, linter);
+            for source in [old.project.source, new.project.source] {
+                if let Some(error) = source.invalid_bytes() {
+                    return Err(PlanError::Refused(error.to_string()).into());
+                }
             }
-            linter.lint(new_files, None, LintOptions::FINDINGS)
-        });
-        if report.has_changes() {
-            report.outdated = outdated::note(cib, new.project.cluster.cib);
-        }
-        let cluster = Identity::from_cib(cib).redacted(&new.project.secrets);
-        add_review(
-            &mut plan,
-            &describe_changes(&report, &cluster),
-            &describe_consequences(&report),
-        );
-        Ok(ReviewedPlan { plan, report })
-    })
+            if let Some(damage) = damage::warnings(old.project, new.project).pop() {
+                return Err(PlanError::Refused(damage).into());
+            }
+
+            let mut options = PlanOptions::default();
+            options.diff = old.with_files(old, linter.config().diff_options());
+            options.prune = prune;
+            let mut plan = Plan::new(
+                old.project.cluster.parsed(),
+                new.project.cluster.parsed(),
+                format,
+                &options,
+            )?;
+
+            let (programs, _) = script::programs(new.project);
+            if !programs.is_empty() {
+                let names = script::names(&programs);
+                plan.notes.push(format!(
+                    "the plan leaves out the commands that are not followed: {names}"
+                ));
+            }
+
+            for file in changed_files(old, new) {
+                plan.notes.push(format!(
+                    "{} differs, but a plan changes only the CIB",
+                    file.id
+                ));
+            }
+
+            let cib = old.project.cluster.cib;
+            let sides = [
+                &whole::joined(old_files, linter.config()),
+                std::slice::from_ref(&plan.result),
+            ];
+            let mut report =
+                DiffReport::between(sides, old.project.loaded, ComparisonMode::Change, linter)?;
+            // The result has no comments from the new files, and so none of their allows.
+            remove_accepted(&mut report.consequences, || {
+                if !new.project.cluster.parsed().is_script {
+                    return new.findings(old, linter);
+                }
+                linter.lint(new_files, None, LintOptions::FINDINGS)
+            });
+            if report.has_changes() {
+                report.outdated = outdated::note(cib, new.project.cluster.cib);
+            }
+            let cluster = Identity::from_cib(cib).redacted(&new.project.secrets);
+            add_review(
+                &mut plan,
+                &describe_changes(&report, &cluster),
+                &describe_consequences(&report),
+            );
+            Ok(ReviewedPlan { plan, report })
+        },
+    )
 }
 
 fn describe_changes(report: &DiffReport, cluster: &Identity) -> Vec<String> {

@@ -16,7 +16,7 @@ use crate::linter::{LintOptions, Linter};
 
 /// What the new side is to the old one.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum NewSide {
+pub(crate) enum ComparisonMode {
     /// A script is applied to the old side, and a side without related files keeps those of the other.
     Change,
     /// Each side has all files of its version of the cluster, and a script defines its configuration.
@@ -35,7 +35,7 @@ pub(crate) struct Side<'s, 'p> {
     /// The file to lint. For a script, this is the configuration that results from it.
     cib: &'s SourceFile,
     /// Whether `cib` is crm or pcs text, in which the rules see less than in XML.
-    pub(super) is_text: bool,
+    pub(super) is_translated: bool,
     /// Whether `cib` comes before the related files, as in [`sources`](Self::sources).
     is_cib_first: bool,
     loaded: OnceCell<Option<LoadedFile>>,
@@ -46,7 +46,7 @@ impl<'s, 'p> Side<'s, 'p> {
         project: &'s Project<'p>,
         sources: &'s [SourceFile],
         is_script: bool,
-        kind: NewSide,
+        kind: ComparisonMode,
     ) -> Self {
         let related: Vec<_> = sources
             .iter()
@@ -58,9 +58,9 @@ impl<'s, 'p> Side<'s, 'p> {
         Self {
             project,
             related,
-            has_own_files: has_files || kind != NewSide::Change,
+            has_own_files: has_files || kind != ComparisonMode::Change,
             cib: if is_script { result } else { project.source },
-            is_text: project.translation.is_some() && !is_script,
+            is_translated: project.translation.is_some() && !is_script,
             is_cib_first: sources.first().is_some_and(FileKind::is_read_as_cib),
             loaded: OnceCell::new(),
         }

@@ -236,7 +236,7 @@ impl FixVerifier<'_> {
         let text = source.with_text(apply_edits(source.text(), &edits));
         let fixed = load(&text, self.related, self.original.linter);
         let is_same = fixed.translation()?.unread().len() <= translation.unread().len()
-            && changes_between(copy.cluster(), fixed.cib()?.cluster()).is_empty();
+            && changes_between(copy.cluster(), fixed.owned_cluster()?.cluster()).is_empty();
         is_same.then_some(fixed)
     }
 }

@@ -28,7 +28,7 @@ use crate::report::not_checked::{syntax, unjudged};
 impl Linter {
     /// Returns all findings, accepted or not, and the record of what was not checked. `loaded` is `None` unless there is
     /// exactly one CIB.
-    pub(super) fn run_rules(
+    pub(super) fn lint_clusters(
         &self,
         sources: &[SourceFile],
         loaded: Option<&LoadedFile>,

@@ -1,4 +1,4 @@
-//! Loads a cluster from its files and settings. Every report starts here.
+//! Loads a cluster from its files and settings. Every report but the lint's starts here.
 //!
 //! Unlike the lint, this refuses malformed input. The reports read the verdicts, and never decide them again; only a probe adds to them.
 
@@ -186,14 +186,14 @@ impl<'l> Loader<'l> {
             })
         });
         let mut is_trimmed = false;
-        if file.cib().is_none()
+        if file.owned_cluster().is_none()
             && let Some(trimmed) = without_surrounding_text(source)
         {
             file = LoadedFile::with_translator(&trimmed, sources, config, &|_| None);
             is_trimmed = true;
         }
         let translation = file.translation();
-        let Some(cib) = file.cib() else {
+        let Some(cib) = file.owned_cluster() else {
             let xml = translation.map_or(&file.source, Translation::source);
             let error = parse(xml).err();
             return Err(error.map_or(LoadError::NoCib, |it| {

@@ -16,7 +16,7 @@ use super::diagnostic::Diagnostic;
 impl Analysis<'_> {
     /// Corrects the broken devices in a copy, and adds what the rules that need working devices find there. `found` has the
     /// findings of each enabled rule, and `ignored` those of the other core rules.
-    pub(super) fn reveal(self, found: &mut [Diagnostics], ignored: &[Diagnostic]) {
+    pub(super) fn add_hidden_findings(self, found: &mut [Diagnostics], ignored: &[Diagnostic]) {
         let mut edits = Vec::new();
         for broken in found.iter().flatten().chain(ignored) {
             let effect = broken.core.classification.effect;

@@ -91,7 +91,7 @@ impl Linter {
         if options.links_causes && needs_causes(cluster, &by_rule, options.detail) {
             link_causes(original, &mut by_rule, &mut budget);
         }
-        original.reveal(&mut by_rule, &ignored);
+        original.add_hidden_findings(&mut by_rule, &ignored);
 
         // The present is checked even if there are too many later periods, so this skip decides no core check.
         let skipped_periods = original.add_periods(&mut by_rule, &mut budget);

@@ -70,11 +70,11 @@ pub fn fancy_review(
     options: TextOptions,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    fancy_change(review, None, sources, options, out)
+    write_fancy(review, None, sources, options, out)
 }
 
 /// Like [`fancy_review`]. With the summary of a change, lists only its clusters, and ends with its headline.
-pub(crate) fn fancy_change(
+pub(crate) fn write_fancy(
     review: &Review,
     change: Option<&ChangeSummary<'_>>,
     sources: &[SourceFile],

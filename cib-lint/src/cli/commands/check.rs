@@ -7,11 +7,11 @@ mod reports;
 mod test_data;
 
 use ending::print_ending;
-use fixing::prepare_sources;
+use fixing::apply_fixes_if_asked;
 use incomplete::print_not_checked;
 use reports::{has_cluster_table, html_sections, write_reports};
 
-use super::coverage::Coverage;
+use super::file_tally::FileTally;
 use super::fix;
 use crate::cli::args::{Color, Format, LintArgs};
 use crate::cli::input::{self, Input, InputError, InputFile, Inputs, fencing_history};
@@ -36,7 +36,7 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     args.settings.agents.shipped = std::mem::take(&mut inputs.agents);
     args.settings.fencer = fencing_history::of_inputs(&mut inputs);
     args.settings.filtered_cib = inputs.filtered_cib.take();
-    let coverage = Coverage::new(&inputs);
+    let tally = FileTally::new(&inputs);
     let is_live = inputs
         .clusters
         .iter()
@@ -66,7 +66,7 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     let mut fixes = Vec::new();
     let jobs: Vec<_> = jobs
         .into_iter()
-        .map(|job| prepare_sources(job, &scopes, stream, &mut fixes, &mut not_checked))
+        .map(|job| apply_fixes_if_asked(job, &scopes, stream, &mut fixes, &mut not_checked))
         .collect();
     if !args.quiet {
         for job in &jobs {
@@ -91,7 +91,7 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     };
     let mut run = Run::lint(&run_scopes, run_jobs, not_checked, Parallel);
     baseline::apply_all(&scopes, &copies, &mut run)?;
-    coverage.excuse_unread_commands(&scopes, &mut run);
+    tally.excuse_unread_commands(&scopes, &mut run);
     let Finished {
         review,
         files,
@@ -116,7 +116,7 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     };
     let mut remarks = Vec::new();
     if !args.quiet {
-        remarks.extend(coverage.summary(&data.review));
+        remarks.extend(tally.summary(&data.review));
         remarks.extend(test_data::hint(&data.review.report, &args.paths));
     }
     let print_remarks = || {

@@ -43,7 +43,7 @@ impl Side<'_, '_> {
         let linted = self
             .project
             .loaded
-            .and_then(|_| self.loaded(other, linter)?.cib());
+            .and_then(|_| self.loaded(other, linter)?.owned_cluster());
         let found = match linted.filter(|cib| are_interpreted_alike(cib.cluster(), &cluster)) {
             Some(cib) => {
                 FencingFindings::with_cache(cib.cluster(), companions, hosts, config, &cib.cache)
@@ -90,7 +90,7 @@ pub(crate) fn find(
     // A misspelt element or a repeated id changes no object, so only the findings show it. Between XML and text, a
     // difference without a change comes from the form.
     let shares_files = old.related.is_empty() || new.related.is_empty();
-    if diff.changes.is_empty() && old.is_text != new.is_text && shares_files {
+    if diff.changes.is_empty() && old.is_translated != new.is_translated && shares_files {
         return Regressions::default();
     }
 
@@ -113,7 +113,7 @@ pub(crate) fn find(
     // Rules see less in crm and pcs text than in XML. Between these forms, a finding on an unchanged object comes from the form.
     let is_comparable = |unmatched: &Unmatched<'_>| {
         let finding = unmatched.finding;
-        old.is_text == new.is_text
+        old.is_translated == new.is_translated
             || unmatched.objects().iter().any(|id| changed.contains(id))
             || changed.contains(&finding.subject.id)
             || is_core(finding)

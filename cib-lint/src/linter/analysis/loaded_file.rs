@@ -123,13 +123,13 @@ impl LoadedFile {
     }
 
     /// Returns `None` if the XML is malformed.
-    pub(crate) fn cib(&self) -> Option<&OwnedCluster> {
+    pub(crate) fn owned_cluster(&self) -> Option<&OwnedCluster> {
         self.cib.as_ref()
     }
 
     /// Returns the analysis of the CIB, or `None` if the XML is malformed. `linter` must have the settings that read it.
     pub(crate) fn analysis<'a>(&'a self, linter: &'a Linter) -> Option<Analysis<'a>> {
-        let cib = self.cib()?;
+        let cib = self.owned_cluster()?;
         Some(Analysis {
             linter,
             cluster: cib.cluster(),

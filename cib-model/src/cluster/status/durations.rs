@@ -101,7 +101,7 @@ impl<'c> Cluster<'c> {
     ) -> Option<SlowOperation<'c>> {
         let milliseconds = u64::from(result.exec_time.as_ref()?.as_str().parse::<u32>().ok()?);
         // Nearly all operations are quick, and resolving their timeouts would be wasted.
-        if milliseconds < 500 || result.is_pending() || result.severity().is_some() {
+        if milliseconds < 500 || result.is_pending() || result.failure_ban().is_some() {
             return None;
         }
 

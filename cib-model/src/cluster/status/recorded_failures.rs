@@ -81,7 +81,7 @@ impl<'c> Cluster<'c> {
         let failures = histories.filter_map(|history| {
             let replay = history.replay(None);
             let failure = replay.unmanaged_failure.filter(|_| !replay.is_active)?;
-            Some(self.with_exit_reason(history.record(failure)))
+            Some(self.with_exit_reason(history.record_without_effect(failure)))
         });
         failures.collect()
     }
@@ -105,7 +105,7 @@ pub fn ignored_failures<'c>(cluster: &Cluster<'c>, now: DateTime) -> Vec<Recorde
                 .last_action()
                 .is_none_or(|action| action.time() <= failure.operation.time())
         {
-            failures.push(history.record(failure));
+            failures.push(history.record_without_effect(failure));
         }
     }
     failures

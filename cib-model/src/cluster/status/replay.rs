@@ -44,7 +44,7 @@ impl<'c> History<'_, 'c> {
 
             let code = operation.reported();
             // Only a failure has a ban, which can be `Nowhere`.
-            let ban = operation.severity();
+            let ban = operation.failure_ban();
             match (code, ban) {
                 // The operation was cancelled.
                 (None, None) => continue,

@@ -135,7 +135,7 @@ impl LrmOperation<'_> {
     }
 
     /// Returns the ban that follows from this result of a managed resource, or `None` if it is not a failure.
-    pub(super) fn severity(&self) -> Option<FailureBan> {
+    pub(super) fn failure_ban(&self) -> Option<FailureBan> {
         let Some(code) = self.reported() else {
             return match self.execution() {
                 ..=-1 | execution::CANCELLED => None,

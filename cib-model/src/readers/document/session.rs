@@ -83,7 +83,8 @@ pub(super) fn is_hash_a_prompt(text: &str, kind: BlockKind) -> bool {
         return false;
     }
 
-    // A crm file can begin with a comment such as `# crm configure load update cluster.crm`.
+    // A crm file can begin with a comment such as `# crm configure load update cluster.crm`. Below `# crm configure show`, the
+    // definitions are the output of a session instead.
     let is_crm_file = kind == BlockKind::Plain
         && !text.contains("configure show")
         && lines().any(crmsh::is_definition);

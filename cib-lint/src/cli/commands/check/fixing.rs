@@ -16,7 +16,7 @@ use crate::text::phrases::count;
 use crate::text::sanitize::plain;
 
 /// Returns the source files of a cluster, with fixes applied if `--fix` is given. These are added to `attempted`.
-pub(super) fn prepare_sources(
+pub(super) fn apply_fixes_if_asked(
     job: Job<InputFile>,
     scopes: &[SettingsScope],
     stream: Stream,

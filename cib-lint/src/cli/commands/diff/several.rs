@@ -15,7 +15,7 @@ use crate::cli::output::{self, Access};
 use crate::cli::settings::scope::{self, SettingsScope};
 use crate::cli::{CommandResult, EXIT_ERROR};
 use crate::compare::shared_machines::{self, Versions};
-use crate::compare::side::NewSide;
+use crate::compare::side::ComparisonMode;
 use crate::compare::{self, DiffReport};
 use crate::linter::analysis::free_xml_trees;
 use crate::linter::pairing::{self, NewFile, OldCluster, OldSide};
@@ -95,7 +95,7 @@ pub(super) fn run(args: &DiffArgs, clusters: Clusters, color: Color) -> CommandR
             Some(old) => DiffReport::of_versions(
                 &old.sources,
                 &new.sources,
-                NewSide::Version,
+                ComparisonMode::Version,
                 &scope.linter,
             )?,
             None => DiffReport::of_added(&new.sources, &scope.linter),

@@ -11,7 +11,7 @@ use crate::cli::args::LintArgs;
 use crate::cli::args::diff::DiffArgs;
 use crate::cli::input::{self, Extent, Input, InputFile, Inputs, SearchSettings};
 use crate::cli::sides::{OtherSide, RevisionFiles, SideError, Source, ensure_apart, replace_start};
-use crate::compare::side::NewSide;
+use crate::compare::side::ComparisonMode;
 use crate::system::git::Revision;
 use crate::text::sanitize::plain;
 
@@ -78,11 +78,13 @@ impl<'a> Sides<'a> {
     }
 
     /// Returns `Version` if the sides are the same paths in two revisions, so that a missing file was deleted.
-    pub(super) fn kind(&self) -> NewSide {
+    pub(super) fn kind(&self) -> ComparisonMode {
         match self.old {
-            Some((_, Source::Revision(_))) => NewSide::Version,
-            Some((_, Source::InRevision(_, path))) if self.paths == [path] => NewSide::Version,
-            _ => NewSide::Change,
+            Some((_, Source::Revision(_))) => ComparisonMode::Version,
+            Some((_, Source::InRevision(_, path))) if self.paths == [path] => {
+                ComparisonMode::Version
+            }
+            _ => ComparisonMode::Change,
         }
     }
 

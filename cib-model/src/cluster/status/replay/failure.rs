@@ -28,15 +28,15 @@ struct Assessment<'c> {
 }
 
 impl Assessment<'_> {
-    /// Returns whether the failure counts as a success. The restart of a container also stops what runs in it.
-    fn is_ignored(&self) -> bool {
+    /// Returns whether the state changes as after a success. The restart of a container also stops what runs in it.
+    fn counts_as_success(&self) -> bool {
         self.reaction == OnFail::Ignore
             || (self.reaction == OnFail::RestartContainer && self.failure.task == "stop")
     }
 
     /// Returns where the resource is banned. `of_result` is the ban that the exit status alone causes.
     fn ban(&self, of_result: FailureBan, settings: &FailureSettings<'_>) -> FailureBan {
-        if self.is_expired || self.is_ignored() {
+        if self.is_expired || self.counts_as_success() {
             return FailureBan::Nowhere;
         }
         match self.reaction {
@@ -74,7 +74,7 @@ impl<'c> History<'_, 'c> {
             expiry: assessed.expiry,
             is_expired: assessed.is_expired,
             is_masked_probe: assessed.is_masked_probe,
-            ..self.record(assessed.failure)
+            ..self.record_without_effect(assessed.failure)
         });
     }
 
@@ -110,6 +110,7 @@ impl<'c> History<'_, 'c> {
         }
     }
 
+    /// Applies the role that the result shows, and then, unless the failure has expired, its reaction.
     fn update_state(
         &self,
         replay: &mut Replay<'c>,
@@ -139,7 +140,8 @@ impl<'c> History<'_, 'c> {
 
         replay.unknown = replay.unknown.or(assessed.unknown);
         replay.expires_with_fencing |= assessed.is_old && assessed.reaction == OnFail::ResetRemote;
-        if assessed.is_ignored() {
+        if assessed.counts_as_success() {
+            // The operation counts as if it had given the result that the scheduler expected.
             replay.add_success(operation, operation.expected(), || {
                 settings.waits_to_reconnect
             });
@@ -151,7 +153,10 @@ impl<'c> History<'_, 'c> {
     }
 
     /// Returns the record of a failure that has no effect.
-    pub(in crate::cluster::status) fn record(&self, failure: Failure<'c>) -> RecordedFailure<'c> {
+    pub(in crate::cluster::status) fn record_without_effect(
+        &self,
+        failure: Failure<'c>,
+    ) -> RecordedFailure<'c> {
         RecordedFailure {
             resource: self.resource_id(),
             node: self.node.name,
@@ -199,6 +204,7 @@ impl<'c> History<'_, 'c> {
         {
             return None;
         }
+        // The fail count expires only when more than the timeout has passed.
         let counted = self.last_counted.map_or(Some(0), |it| it.checked_add(1))?;
         failed.time()?.max(counted).checked_add(timeout)
     }

@@ -21,7 +21,7 @@ pub(crate) struct Replay<'c> {
     pub(crate) reaction: OnFail,
     /// The open failure that requires `reaction`.
     pub(crate) failure: Option<Failure<'c>>,
-    /// All failures except the ignored ones, oldest first and without their `exit_reason`.
+    /// All failures except those with `on-fail="ignore"`, oldest first and without their `exit_reason`.
     pub(crate) failures: Vec<RecordedFailure<'c>>,
     /// The last failure that Pacemaker takes for a clean stop, because the resource is unmanaged.
     pub(in crate::cluster::status) unmanaged_failure: Option<Failure<'c>>,
@@ -82,6 +82,7 @@ impl<'c> Replay<'c> {
         waits_to_reconnect: impl FnOnce() -> bool,
     ) {
         let task = operation.task();
+        // An ignored failure of a probe gets here with "not running", which says nothing about the role.
         let has_recovered = if code == Some(exit::NOT_RUNNING) {
             true
         } else if matches!(

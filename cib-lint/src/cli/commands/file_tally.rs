@@ -22,7 +22,7 @@ use crate::text::sanitize::plain;
 const MAX_NAMES: usize = 10;
 
 /// The files of a run.
-pub(super) struct Coverage {
+pub(super) struct FileTally {
     /// The names of the files that were found in a folder.
     found: HashSet<String>,
     /// The names of the files with tasks for the cluster that do not run, or were not followed.
@@ -32,7 +32,7 @@ pub(super) struct Coverage {
     clusters: usize,
 }
 
-impl Coverage {
+impl FileTally {
     pub(super) fn new(inputs: &Inputs) -> Self {
         let files = inputs.clusters.iter().flatten();
         let found = files
