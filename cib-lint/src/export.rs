@@ -21,6 +21,7 @@ use value::ExportedValues;
 use crate::fencing::FencingCheck;
 use crate::linter::project::Project;
 use crate::report::not_checked::NotChecked;
+use crate::text::json::write_pretty;
 use crate::text::sanitize::TOOL;
 
 const MASK: &str = "****";
@@ -61,8 +62,7 @@ pub fn json(
         rsc_defaults: export.values(&model.resource_defaults),
         sbd: export.sbd(),
     };
-    serde_json::to_writer_pretty(&mut *out, &document)?;
-    writeln!(out)
+    write_pretty(&document, out)
 }
 
 #[derive(Serialize)]

@@ -168,6 +168,13 @@ pub(crate) fn is_log(path: &Path) -> bool {
         && !is_archive(path)
 }
 
+/// Returns whether the name of a file suggests any log, such as `node1-journal.txt` or `ansible.log.1`.
+#[cfg(feature = "cli")]
+pub(crate) fn may_be_log(path: &Path) -> bool {
+    const WORDS: [&str; 5] = ["log", "logs", "syslog", "messages", "journal"];
+    words(&name(path)).iter().any(|word| WORDS.contains(word))
+}
+
 fn name(path: &Path) -> String {
     let name = path.file_name().unwrap_or_default();
     name.to_string_lossy().to_lowercase()

@@ -2,6 +2,7 @@
 
 pub(crate) mod agents;
 mod allows;
+mod cache;
 mod checks;
 mod config;
 mod drill;
@@ -14,6 +15,7 @@ pub(crate) mod weakening;
 
 use std::path::{Path, PathBuf};
 
+use cache::FileCache;
 use checks::Standard;
 use cib_model::SourceFile;
 use cib_model::internal::StableSort as _;
@@ -74,15 +76,32 @@ pub(crate) struct Exclusions {
     pub(crate) patterns: Vec<String>,
 }
 
+/// The files that were parsed so far. Clones share them.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct SettingsCache {
+    files: FileCache<SettingsFile>,
+    checks: FileCache<Standard>,
+}
+
 impl Settings {
     /// Reads and validates a settings file, with those that it extends. Read it once: the texts of its checks stay in memory
     /// until the program ends.
     pub fn read(path: impl AsRef<Path>) -> Result<Self, SettingsError> {
-        let own = SettingsFile::read(path.as_ref())?;
-        let bases = own.bases()?;
-        let files: Vec<_> = bases.iter().rev().chain([&own]).collect();
+        Self::read_cached(path.as_ref(), &SettingsCache::default())
+    }
 
-        let mut standard = Standard::read(&files)?;
+    /// Like [`read`](Self::read), but parses no file that is in the cache.
+    pub(crate) fn read_cached(path: &Path, cache: &SettingsCache) -> Result<Self, SettingsError> {
+        let own = cache.files.get_or_read(path, || SettingsFile::read(path))?;
+        let bases = own.bases(&cache.files)?;
+        let files: Vec<_> = bases
+            .iter()
+            .rev()
+            .chain([&own])
+            .map(AsRef::as_ref)
+            .collect();
+
+        let mut standard = Standard::read(&files, &cache.checks)?;
         let mut included = std::mem::take(&mut standard.included);
         included.extend(bases.iter().map(|base| base.path.clone()));
         let mut settings = Self {

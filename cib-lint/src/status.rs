@@ -118,6 +118,8 @@ pub struct StatusOptions {
     pub is_verbose: bool,
     /// Whether [`StatusReport::history`] gets a copy of all events. Only JSON shows it.
     pub(crate) lists_events: bool,
+    /// Whether the history is drawn, as in HTML. Each bar names its start, which can be long before the period.
+    pub(crate) draws_timeline: bool,
     /// Whether [`resource`](Self::resource) can also name a node. A history cannot be limited to one.
     pub(crate) accepts_node: bool,
 }
@@ -136,6 +138,7 @@ impl StatusOptions {
             until: None,
             is_verbose: false,
             lists_events: true,
+            draws_timeline: true,
             accepts_node: false,
         }
     }

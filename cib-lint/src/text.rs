@@ -2,6 +2,7 @@
 
 #[cfg(feature = "html")]
 pub(crate) mod html;
+pub(crate) mod json;
 pub(crate) mod markdown;
 #[cfg_attr(
     not(any(feature = "html", feature = "miette")),

@@ -129,7 +129,7 @@ pub use crate::readers::translation::{
     Mistake, accept_commands, acts_on_cluster, altering_damage,
     generated::{GeneratedFiles, generated_files},
     literals::{is_editable, literal_edit},
-    omitted_changes, translate_in_context, unsupported_commands,
+    omitted_changes, unsupported_commands,
 };
 #[cfg(feature = "readers")]
 pub use crate::readers::{
@@ -147,6 +147,8 @@ pub use crate::readers::{
 };
 pub use crate::resolved::sbd::sbd_values;
 pub use crate::secrets::exit_reasons::{mask_log_message, secret_values, without_secrets};
+#[cfg(feature = "readers")]
+pub use crate::secrets::hidden::translate_in_context;
 pub use crate::secrets::hidden::{part_of, without_password};
 #[cfg(feature = "simulation")]
 pub use crate::simulation::change::{

@@ -22,6 +22,7 @@ use crate::input::UNPACK_LIMIT;
 use crate::linter::config::FencerAnswer;
 use crate::linter::selector::RuleSelector;
 use crate::report::hints;
+use crate::settings::SettingsCache;
 use crate::settings::values::{platform, schema};
 
 mod commands;
@@ -325,6 +326,9 @@ pub(super) struct SettingsArgs {
     /// The name of the input that ACLs may have filtered.
     #[arg(skip)]
     pub(super) filtered_cib: Option<String>,
+    /// The settings files that this run has parsed.
+    #[arg(skip)]
+    pub(super) cache: SettingsCache,
     #[command(flatten)]
     pub(super) agents: AgentArgs,
     /// Read the settings from this file [default: the nearest `cib-lint.toml` in or above the folder of each cluster]

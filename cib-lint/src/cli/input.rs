@@ -8,6 +8,7 @@ mod folder;
 mod found;
 pub(super) mod live_corosync;
 pub(super) mod logs;
+mod long_logs;
 mod named;
 mod node_folders;
 pub(super) mod plays;

@@ -8,6 +8,7 @@ use serde::{Serialize, Serializer};
 use super::consequences::gates::ChangeGate;
 use super::{DiffGate, DiffReport};
 use crate::report::outcome::Outcome;
+use crate::text::json::write_pretty;
 use crate::text::sanitize::TOOL;
 
 #[derive(Serialize)]
@@ -48,8 +49,7 @@ pub(crate) fn json_with_gate(
         disruption: report.fails(ChangeGate::Disruption),
         regression: report.fails(ChangeGate::Regression),
     };
-    serde_json::to_writer_pretty(&mut *out, &document)?;
-    writeln!(out)
+    write_pretty(&document, out)
 }
 
 #[expect(

@@ -11,6 +11,7 @@ use super::{
 };
 use crate::report::not_checked::NotChecked;
 use crate::report::outcome::Outcome;
+use crate::text::json::write_pretty;
 
 #[derive(Serialize)]
 struct Document<'r> {
@@ -87,8 +88,7 @@ pub(crate) fn json_with_outcome(
         events: entries.collect(),
         not_checked,
     };
-    serde_json::to_writer_pretty(&mut *out, &document)?;
-    writeln!(out)
+    write_pretty(&document, out)
 }
 
 fn possible_outcome(end: &PlayedEvent) -> PossibleOutcome<'_> {

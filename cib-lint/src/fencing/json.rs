@@ -9,6 +9,7 @@ use crate::linter::core_checks::verdict::NodeVerdict;
 use crate::probe::report::ProbeReport;
 use crate::report::not_checked::NotChecked;
 use crate::report::outcome::Outcome;
+use crate::text::json::write_pretty;
 use crate::text::sanitize::TOOL;
 
 #[derive(Serialize)]
@@ -51,7 +52,6 @@ impl FencingCheck {
             summary: self.report.tally(),
             not_checked: &self.not_checked,
         };
-        serde_json::to_writer_pretty(&mut *out, &document)?;
-        writeln!(out)
+        write_pretty(&document, out)
     }
 }

@@ -34,7 +34,10 @@ impl Linter {
     pub(crate) fn load_file(&self, cib: &SourceFile, sources: &[SourceFile]) -> LoadedFile {
         // Nearly every configuration has findings, so compute the secrets and the line index in the background.
         let prepare_findings = || {
-            Secrets::of([cib]).is_empty();
+            // Other text gets its secrets from its translation.
+            if cib.content().starts_with('<') {
+                Secrets::of([cib]).is_empty();
+            }
             cib.position(0);
         };
         let load = || LoadedFile::new(cib, sources, &self.config);

@@ -7,6 +7,7 @@ use serde::Serialize;
 use super::{Need, NeedsReport};
 use crate::report::not_checked::NotChecked;
 use crate::report::outcome::Outcome;
+use crate::text::json::write_pretty;
 use crate::text::sanitize::TOOL;
 
 #[derive(Serialize)]
@@ -52,6 +53,5 @@ pub fn json(
         },
         not_checked,
     };
-    serde_json::to_writer_pretty(&mut *out, &document)?;
-    writeln!(out)
+    write_pretty(&document, out)
 }

@@ -14,6 +14,7 @@ use super::common::fragments;
 use super::common::problems::problems;
 use super::common::repository_path;
 use crate::linter::review::Review;
+use crate::text::json::write_pretty;
 
 #[derive(Serialize)]
 struct Issue<'a> {
@@ -89,6 +90,5 @@ pub fn gitlab_review(review: &Review, root: Option<&Path>, out: &mut dyn Write) 
         });
     }
 
-    serde_json::to_writer_pretty(&mut *out, &issues)?;
-    writeln!(out)
+    write_pretty(&issues, out)
 }

@@ -6,7 +6,7 @@
 mod fixed;
 
 use std::collections::BTreeSet;
-use std::io::{self, BufWriter, Write};
+use std::io::{self, Write};
 use std::num::NonZero;
 
 use cib_model::text::Position;
@@ -27,6 +27,7 @@ use crate::report::mistake::SavedMistake;
 use crate::report::not_checked::NotChecked;
 use crate::report::outcome::Outcome;
 use crate::report::{Counts, FileReport, Location, Report, ReportedFinding};
+use crate::text::json::write_pretty;
 use crate::text::sanitize::TOOL;
 
 /// Writes the report of the command as indented JSON. Its `outcome` is that of the default [`Gate`](crate::Gate).
@@ -45,15 +46,6 @@ pub(crate) fn json_with_fixes(
         ..JsonReport::of_review(review)
     };
     write_pretty(&report, out)
-}
-
-/// Writes a value as indented JSON, followed by a newline.
-fn write_pretty(value: &impl Serialize, out: &mut dyn Write) -> io::Result<()> {
-    let mut out = BufWriter::new(out);
-    serde_json::to_writer_pretty(&mut out, value)?;
-    out.write_all(b"\n")?;
-    out.into_inner()?;
-    Ok(())
 }
 
 impl Serialize for Review {

@@ -23,6 +23,7 @@ use super::common::problems::{Problem, causes};
 use crate::linter::review::Review;
 use crate::linter::selector::is_own_id;
 use crate::report::{FileReport, Location};
+use crate::text::json::write_pretty;
 use crate::text::markdown;
 use crate::text::sanitize::TOOL;
 
@@ -43,8 +44,7 @@ pub fn sarif_review(
         version: "2.1.0",
         runs: [run],
     };
-    serde_json::to_writer_pretty(&mut *out, &log)?;
-    writeln!(out)
+    write_pretty(&log, out)
 }
 
 #[derive(Serialize)]

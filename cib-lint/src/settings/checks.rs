@@ -8,6 +8,7 @@ mod requirements;
 
 use std::ops::Range;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use cib_model::SourceFile;
 use cib_model::text::{prose_list, quote_value};
@@ -17,6 +18,7 @@ use requirements::SECTIONS;
 use toml::de::{DeTable, DeValue};
 use toml::{Spanned, Table, Value};
 
+use super::cache::FileCache;
 use super::error::{SettingsError, invalid_setting, span, toml_error};
 use super::files::{SettingsFile, is_same_file, read_source};
 use super::values::severity;
@@ -44,7 +46,7 @@ const KEYS: [&str; 12] = [
 ];
 
 /// The checks and overrides of some settings files, and of the files that they name.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub(super) struct Standard {
     pub(super) checks: Vec<Check>,
     /// The file that defines each check.
@@ -59,28 +61,40 @@ pub(super) struct Standard {
 }
 
 impl Standard {
-    /// Reads the tables of these files in their order. Those that a file names come before its own.
-    pub(super) fn read(files: &[&SettingsFile]) -> Result<Self, SettingsError> {
-        let mut standard = Self::default();
+    /// Reads the tables of these files, each of which extends the one before. `cache` has the result up to each file.
+    pub(super) fn read(
+        files: &[&SettingsFile],
+        cache: &FileCache<Self>,
+    ) -> Result<Self, SettingsError> {
+        let mut standard = Arc::<Self>::default();
         for file in files {
-            let start = standard.checks.len();
-            for name in &file.keys.checks {
-                let path = file.folder().join(name.get_ref());
-                let mut known = files
-                    .iter()
-                    .map(|file| &file.path)
-                    .chain(&standard.included);
-                if known.any(|known| is_same_file(known, &path)) {
-                    continue;
-                }
-                let source = read_source(&path).map_err(|error| file.invalid(name, &error.0))?;
-                standard.add_file(&path, &source, true)?;
-                standard.included.push(path);
-            }
-            standard.add_file(&file.path, &file.source, false)?;
-            standard.ranges.push(start..standard.checks.len());
+            standard = cache.get_or_read(&file.path, || {
+                Self::clone(&standard).with_settings_file(file, files)
+            })?;
         }
-        Ok(standard)
+        Ok(Arc::unwrap_or_clone(standard))
+    }
+
+    /// Adds the tables of one of the `files`. Those that it names come before its own.
+    fn with_settings_file(
+        mut self,
+        file: &SettingsFile,
+        files: &[&SettingsFile],
+    ) -> Result<Self, SettingsError> {
+        let start = self.checks.len();
+        for name in &file.keys.checks {
+            let path = file.folder().join(name.get_ref());
+            let mut known = files.iter().map(|file| &file.path).chain(&self.included);
+            if known.any(|known| is_same_file(known, &path)) {
+                continue;
+            }
+            let source = read_source(&path).map_err(|error| file.invalid(name, &error.0))?;
+            self.add_file(&path, &source, true)?;
+            self.included.push(path);
+        }
+        self.add_file(&file.path, &file.source, false)?;
+        self.ranges.push(start..self.checks.len());
+        Ok(self)
     }
 
     /// Returns the checks that each settings file defines or names.

@@ -2,16 +2,19 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use cib_model::SourceFile;
 use cib_model::input::SourceError;
 use toml::{Spanned, Value};
 
+use super::cache::FileCache;
 use super::error::{SettingsError, invalid_setting, toml_error};
 use super::keys::{Keys, Text};
 use crate::text::sanitize::plain;
 
 /// One settings file, whose values are not validated yet.
+#[derive(Debug)]
 pub(super) struct SettingsFile {
     pub(super) path: PathBuf,
     pub(super) source: SourceFile,
@@ -68,10 +71,10 @@ impl SettingsFile {
     }
 
     /// Reads the files that this one extends, the nearest first.
-    pub(super) fn bases(&self) -> Result<Vec<Self>, SettingsError> {
-        let mut bases: Vec<Self> = Vec::new();
+    pub(super) fn bases(&self, cache: &FileCache<Self>) -> Result<Vec<Arc<Self>>, SettingsError> {
+        let mut bases: Vec<Arc<Self>> = Vec::new();
         loop {
-            let file = bases.last().unwrap_or(self);
+            let file = bases.last().map_or(self, AsRef::as_ref);
             let Some(extend) = &file.keys.extend else {
                 return Ok(bases);
             };
@@ -86,6 +89,7 @@ impl SettingsFile {
 
             if let Some(known) = bases
                 .iter()
+                .map(AsRef::as_ref)
                 .chain([self])
                 .find(|known| is_same_file(&known.path, &path))
             {
@@ -98,8 +102,11 @@ impl SettingsFile {
                 return Err(file.invalid(extend, &message));
             }
 
-            let source = read_source(&path).map_err(|error| file.invalid(extend, &error.0))?;
-            bases.push(Self::parse(&path, source)?);
+            let base = cache.get_or_read(&path, || {
+                let source = read_source(&path).map_err(|error| file.invalid(extend, &error.0))?;
+                Self::parse(&path, source)
+            })?;
+            bases.push(base);
         }
     }
 

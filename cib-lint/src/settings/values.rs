@@ -67,14 +67,13 @@ pub(crate) fn selector(name: &str, checks: &[Check]) -> Result<RuleSelector, Str
     if let Some(rule) = rules.find(|rule| rule.id == name) {
         return Ok(RuleSelector::Rule(rule));
     }
-    match (
-        RuleSelector::own(name),
-        suggest(name, ids.clone()).or_else(|| suggest(&format!("{OWN}/{name}"), ids)),
-    ) {
-        (Some(all), _) if all.to_string() == OWN => Ok(all),
-        (Some(_), None) => Err(format!("the settings have no check `{name}`")),
-        (_, nearest) => name.parse().map_err(|error: UnknownChoice| {
-            let nearest = nearest.map(str::to_owned).or(error.nearest);
+    let nearest =
+        || suggest(name, ids.clone()).or_else(|| suggest(&format!("{OWN}/{name}"), ids.clone()));
+    match RuleSelector::own(name) {
+        Some(all) if all.to_string() == OWN => Ok(all),
+        Some(_) if nearest().is_none() => Err(format!("the settings have no check `{name}`")),
+        _ => name.parse().map_err(|error: UnknownChoice| {
+            let nearest = nearest().map(str::to_owned).or(error.nearest);
             UnknownChoice { nearest, ..error }.to_string()
         }),
     }

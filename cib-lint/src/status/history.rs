@@ -4,6 +4,7 @@
 //! |---|---|
 //! | `series` | sorts the files, and follows one side of a split |
 //! | `moment`, `reaction` | read one input, and run the scheduler on it |
+//! | `replay` | selects the inputs that the period needs |
 //! | `step` | compares two: `events`, `actions`, `fencing` and `changes`, unless there is a `gap` |
 //! | `fencing_records`, `membership`, `results` | add what only the logs and the fencer have recorded |
 //! | `timeline`, `picture` | follow each service over time |
@@ -29,6 +30,7 @@ mod moment;
 #[cfg(feature = "html")]
 pub(super) mod picture;
 mod reaction;
+mod replay;
 mod results;
 mod rows;
 pub(crate) mod series;
@@ -46,7 +48,7 @@ use grouping::Group;
 use incident::Incident;
 use membership::Member;
 use rows::Detail;
-use series::{SavedCib, Series};
+use series::{Header, SavedCib, Series};
 use step::Step;
 use timeline::{Outage, Timeline};
 
@@ -87,11 +89,12 @@ impl StatusReport {
     ) -> Result<Self, StatusError> {
         let mut series = Series::new(files, config);
         let headers = series.sort()?;
-        let mut steps = step::steps(&series, &headers, options.now);
+        let since = options.since.filter(|_| !options.draws_timeline);
+        let mut steps = replay::steps(&series, &headers, since, options.now);
         let last = headers.last().map_or(0, |header| header.file);
         let report = series.with_cluster(last, |cluster| {
             let mut report = Self::of_scheduler_input(cluster, options)?;
-            let mut scanner = scanner(cluster, &series, &steps, options.now);
+            let mut scanner = scanner(cluster, &series, &headers, &steps, options.now);
             read_logs(&mut scanner);
             let (mut logs, notes) = scanner.finish();
             logs.collect_attempts(options.fencing_history.as_ref());
@@ -227,6 +230,7 @@ fn cluster_name(cluster: &Cluster<'_>) -> Option<String> {
 fn scanner(
     cluster: &Cluster<'_>,
     series: &Series<'_>,
+    headers: &[Header],
     steps: &[Step],
     now: DateTime,
 ) -> LogScanner {
@@ -240,11 +244,12 @@ fn scanner(
     );
     scanner.secrets.clone_from(&series.secrets);
 
-    for step in steps {
-        if let Some(time) = step.time {
-            scanner.add_input(&series.files[step.file].name, time);
+    for header in headers {
+        if let Some(time) = header.time {
+            scanner.add_input(&series.files[header.file].name, time);
         }
-
+    }
+    for step in steps {
         for event in &step.events {
             if event.certainty == Certainty::Planned {
                 scanner.planned.extend(event.resource.clone());

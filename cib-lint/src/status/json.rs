@@ -6,6 +6,7 @@ use serde::Serialize;
 
 use super::StatusReport;
 use crate::report::outcome::Outcome;
+use crate::text::json::write_pretty;
 
 #[derive(Serialize)]
 struct Document<'r> {
@@ -22,6 +23,5 @@ pub fn json(report: &StatusReport, out: &mut dyn Write) -> io::Result<()> {
         outcome: report.outcome(),
         report,
     };
-    serde_json::to_writer_pretty(&mut *out, &document)?;
-    writeln!(out)
+    write_pretty(&document, out)
 }

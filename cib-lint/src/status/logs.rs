@@ -210,3 +210,9 @@ pub(super) fn sort(lines: &mut Vec<LogLine>) {
     let mut seen = foldhash::HashSet::default();
     lines.retain(|line| seen.insert((line.node.clone(), line.text.clone())));
 }
+
+/// Returns whether a line starts with the time and the sender, as in the logs of daemons.
+#[cfg(feature = "cli")]
+pub(crate) fn is_log_line(text: &str) -> bool {
+    line::Line::parse(text).is_some()
+}

@@ -16,6 +16,7 @@ pub(crate) mod host_files;
 pub(crate) mod in_memory;
 mod invalid_bytes;
 mod live;
+mod long_logs;
 mod malformed;
 mod plays;
 mod real_cluster;

@@ -26,10 +26,11 @@ pub(crate) fn generate() -> Result<String, Box<dyn Error>> {
         for form in forms {
             writeln!(
                 code,
-                "CommandForm {{ program: {program:?}, removed: {}, added: {}, pattern: {:?}, unless: {:?}, is_device: {:?}, instead: {:?} }},",
+                "CommandForm {{ program: {program:?}, removed: {}, added: {}, pattern: {:?}, needed_texts: &{:?}, unless: {:?}, is_device: {:?}, instead: {:?} }},",
                 optional_version_code(form.removed.as_deref())?,
                 optional_version_code(form.added.as_deref())?,
                 form.pattern,
+                literal_group(&form.pattern).unwrap_or_else(|| vec![""]),
                 form.unless,
                 form.is_device,
                 form.instead
@@ -37,4 +38,28 @@ pub(crate) fn generate() -> Result<String, Box<dyn Error>> {
         }
     }
     Ok(code + "]")
+}
+
+/// Returns the alternatives in the capturing groups of a pattern, such as `a` and `b` for `^x (a|b)`. `None` unless all are
+/// plain text.
+fn literal_group(pattern: &str) -> Option<Vec<&str>> {
+    if pattern.contains("(?i") {
+        return None;
+    }
+    let mut texts = Vec::new();
+    for group in pattern
+        .split('(')
+        .skip(1)
+        .filter(|rest| !rest.starts_with("?:"))
+    {
+        let (content, _) = group.split_once(')')?;
+        if !content
+            .chars()
+            .all(|c| c.is_ascii_alphanumeric() || " -|".contains(c))
+        {
+            return None;
+        }
+        texts.extend(content.split('|'));
+    }
+    Some(texts)
 }

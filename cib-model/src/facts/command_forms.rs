@@ -1,23 +1,22 @@
 //! The releases of pcs and crmsh, and the forms of commands that they reject, from `facts/command_forms.toml`.
 
 use std::ops::Range;
-use std::sync::LazyLock;
+use std::sync::OnceLock;
 
 use regex_lite::Regex;
 
 use super::Platform;
 use crate::value::Version;
 
-static FORMS: &[CommandForm] = &include!(concat!(env!("OUT_DIR"), "/command_forms.rs"));
+const FORMS: &[CommandForm] = &include!(concat!(env!("OUT_DIR"), "/command_forms.rs"));
 
-/// The `pattern` and `unless` of each form.
-static PATTERNS: LazyLock<Vec<[Option<Regex>; 2]>> = LazyLock::new(|| {
+/// Returns the `pattern` and `unless` of the form at this index. Each is compiled on first use.
+fn patterns(index: usize) -> &'static [Option<Regex>; 2] {
+    static COMPILED: [OnceLock<[Option<Regex>; 2]>; FORMS.len()] = [const { OnceLock::new() }; _];
+    let form = &FORMS[index];
     let compile = |pattern: Option<&str>| Regex::new(pattern?).ok();
-    FORMS
-        .iter()
-        .map(|form| [Some(form.pattern), form.unless].map(compile))
-        .collect()
-});
+    COMPILED[index].get_or_init(|| [Some(form.pattern), form.unless].map(compile))
+}
 
 /// A form of a command that only some releases accept.
 pub(crate) struct CommandForm {
@@ -25,6 +24,8 @@ pub(crate) struct CommandForm {
     pub(crate) removed: Option<Version>,
     added: Option<Version>,
     pattern: &'static str,
+    /// A command can match only if it contains one of these texts.
+    needed_texts: &'static [&'static str],
     unless: Option<&'static str>,
     /// Whether the reported word must name a fence device, or another resource.
     pub(crate) is_device: Option<bool>,
@@ -118,21 +119,23 @@ impl ToolReleases {
         } else {
             self.pcs
         };
-        FORMS
-            .iter()
-            .zip(&*PATTERNS)
-            .filter_map(move |(form, [pattern, unless])| {
-                let is_rejected = form.removed.is_some_and(|it| it <= oldest)
-                    || form.added.is_some_and(|it| it > newest);
-                if form.program != program || !is_rejected {
-                    return None;
-                }
+        FORMS.iter().enumerate().filter_map(move |(index, form)| {
+            let is_rejected = form.removed.is_some_and(|it| it <= oldest)
+                || form.added.is_some_and(|it| it > newest);
+            if form.program != program || !is_rejected {
+                return None;
+            }
+            // The regular expressions would take a third of the time of a script.
+            if !form.needed_texts.iter().any(|text| command.contains(text)) {
+                return None;
+            }
 
-                let groups = pattern.as_ref()?.captures(command)?;
-                let word = groups.iter().skip(1).flatten().next()?;
-                let is_excepted = unless.as_ref().is_some_and(|it| it.is_match(command));
-                (!is_excepted).then(|| (form, word.range()))
-            })
+            let [pattern, unless] = patterns(index);
+            let groups = pattern.as_ref()?.captures(command)?;
+            let word = groups.iter().skip(1).flatten().next()?;
+            let is_excepted = unless.as_ref().is_some_and(|it| it.is_match(command));
+            (!is_excepted).then(|| (form, word.range()))
+        })
     }
 }
 
@@ -147,17 +150,32 @@ pub(crate) fn rejected_by_pcs(
 
 #[cfg(test)]
 mod tests {
-    use super::{FORMS, PATTERNS};
+    use super::{FORMS, patterns};
 
     #[test]
     fn patterns_compile_and_have_a_group() {
-        for (form, [pattern, unless]) in FORMS.iter().zip(&*PATTERNS) {
+        for (index, form) in FORMS.iter().enumerate() {
+            let [pattern, unless] = patterns(index);
             assert!(
                 pattern.as_ref().is_some_and(|it| it.captures_len() > 1),
                 "{}",
                 form.pattern
             );
             assert_eq!(unless.is_some(), form.unless.is_some());
+        }
+    }
+
+    #[test]
+    fn needed_texts_are_the_literal_group() {
+        let needed = |start: &str| {
+            let form = FORMS.iter().find(|form| form.pattern.starts_with(start));
+            form.unwrap().needed_texts
+        };
+        assert_eq!(needed("^stonith sbd "), ["--watchdog", "--device"]);
+        assert_eq!(needed("^(?:resource|stonith) (show)"), ["show"]);
+        // Any word, a nested group, and a pattern that ignores case.
+        for start in ["^resource clone ", "^(cluster (?:un)", "(?i)"] {
+            assert_eq!(needed(start), [""]);
         }
     }
 }

@@ -66,7 +66,7 @@ impl Program {
                 "-f -u -p --after --before --corosync_conf --group --name --output-format --request-timeout"
             }
         };
-        is_listed(options, option)
+        option.starts_with('-') && is_listed(options, option)
     }
 
     /// Classifies a call of this program by its arguments.
@@ -220,15 +220,17 @@ fn program_of(word: &SpannedText, arguments: &[SpannedText], is_first: bool) -> 
         return None;
     }
     if let Some(program) = Program::from_name(word.text()) {
-        let is_unknown = matches!(
-            program.effect(arguments),
-            Effect::Unknown {
-                has_known_subcommand: false,
-                ..
-            }
-        );
+        let is_unknown = || {
+            matches!(
+                program.effect(arguments),
+                Effect::Unknown {
+                    has_known_subcommand: false,
+                    ..
+                }
+            )
+        };
         // Behind a wrapper, the word can also be the name of a package, user or host.
-        return (is_first || !is_unknown).then_some(program);
+        return (is_first || !is_unknown()).then_some(program);
     }
 
     // A function such as `run_pcs` passes its arguments on.

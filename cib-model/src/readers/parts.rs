@@ -6,7 +6,7 @@ use crate::facts::command_forms::ToolReleases;
 use crate::text::Span;
 
 /// What is known about a hand-written crm file or a script besides its commands.
-#[derive(Debug, Clone, Default)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct CrmContext {
     /// The nodes of its `corosync.conf`. They count if the file has no `node` line.
     pub nodes: Vec<String>,

@@ -115,7 +115,7 @@ impl Translation {
         Self::in_context(source, &CrmContext::default())
     }
 
-    fn in_context(source: &SourceFile, context: &CrmContext) -> Option<Self> {
+    pub(crate) fn in_context(source: &SourceFile, context: &CrmContext) -> Option<Self> {
         if let Some(play) = Play::of_ansible(source) {
             let mut tasks = vec![play.contents()];
             tasks[0].context.tools = context.tools;
@@ -140,7 +140,8 @@ impl Translation {
         if let Some(draft) = sibling_objects(source) {
             return Some(Self::new(source, Language::Xml, draft));
         }
-        let mut variants = document::contents(source)?;
+        let found = source.replace_commands(None);
+        let mut variants = found.or_else(|| document::contents(source))?;
         for contents in &mut variants {
             contents.context = context.clone();
         }
@@ -207,11 +208,17 @@ impl Translation {
     /// Returns whether a text is in crm or pcs syntax, and so can be translated.
     pub fn reads(source: &SourceFile) -> bool {
         *source.is_translated().get_or_init(|| {
-            Play::of_ansible(source).is_some()
+            if Play::of_ansible(source).is_some()
                 || ansible::is_role_file(source)
                 || pcs::is_json(source.content())
                 || sibling_objects(source).is_some()
-                || document::contents(source).is_some()
+            {
+                return true;
+            }
+            let contents = document::contents(source);
+            let has_contents = contents.is_some();
+            source.replace_commands(contents);
+            has_contents
         })
     }
 
@@ -444,11 +451,6 @@ pub fn altering_damage(translation: &Translation) -> Option<&SyntaxError> {
     translation
         .damage()
         .filter(|error| error.kind == ErrorKind::Alteration)
-}
-
-/// Like [`Translation::of`], with what is known about a crm file besides its text.
-pub fn translate_in_context(source: &SourceFile, context: &CrmContext) -> Option<Translation> {
-    Translation::in_context(source, context)
 }
 
 /// Returns an error for each form of a call that these releases reject, or else those that the set-up implies.

@@ -7,6 +7,8 @@ use super::{exit_reasons, host, merge_ranges, secrets_in_file};
 use crate::host::HostFileKind;
 use crate::text::SourceFile;
 use crate::text::source::HiddenRanges;
+#[cfg(feature = "readers")]
+use crate::{input::Translation, readers::parts::CrmContext};
 
 /// Returns whether the line at `offset` is part of a script, guide or host file, and was not read as configuration.
 ///
@@ -47,7 +49,7 @@ impl SourceFile {
 
 fn find_hidden(source: &SourceFile) -> HiddenRanges {
     #[cfg(feature = "readers")]
-    if let Some(translation) = crate::input::Translation::of(source) {
+    if let Some(translation) = Translation::of(source) {
         return super::translated::hidden_ranges(source, &translation);
     }
     HiddenRanges {
@@ -57,6 +59,18 @@ fn find_hidden(source: &SourceFile) -> HiddenRanges {
             None => exit_reasons::withheld(source.text()),
         },
     }
+}
+
+/// Like [`Translation::of`], with what is known about a crm file besides its text. The result also serves to find the
+/// secrets of the file, which would otherwise translate it again.
+#[cfg(feature = "readers")]
+pub fn translate_in_context(source: &SourceFile, context: &CrmContext) -> Option<Translation> {
+    let translation = Translation::in_context(source, context)?;
+    // What is hidden must depend only on the text.
+    if *context == CrmContext::default() {
+        source.hidden_or_init(|source| super::translated::hidden_ranges(source, &translation));
+    }
+    Some(translation)
 }
 
 /// Returns a part of a source as a file of its own, in which the same text is hidden.

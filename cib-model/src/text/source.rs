@@ -39,6 +39,9 @@ struct Shared {
     hidden: OnceLock<HiddenRanges>,
     #[cfg(feature = "readers")]
     is_translated: OnceLock<bool>,
+    /// The commands that were found when the text was recognized, until its translation takes them.
+    #[cfg(feature = "readers")]
+    commands: Mutex<Option<Box<dyn Any + Send>>>,
     xml_tree: Mutex<Option<XmlTree>>,
 }
 
@@ -182,6 +185,19 @@ impl SourceFile {
     pub(crate) fn xml_tree(&self) -> MutexGuard<'_, Option<XmlTree>> {
         let tree = self.shared.xml_tree.lock();
         tree.unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Stores the commands of the text for its translation, and returns those that were stored before.
+    #[cfg(feature = "readers")]
+    pub(crate) fn replace_commands<T: Any + Send>(&self, commands: Option<T>) -> Option<T> {
+        let mut stored = self
+            .shared
+            .commands
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner);
+        let earlier = stored.take();
+        *stored = commands.map(|commands| Box::new(commands) as _);
+        Some(*earlier?.downcast().ok()?)
     }
 
     /// Frees the XML tree that parsing has cached, which is about as large as the text. Call this if you keep many files

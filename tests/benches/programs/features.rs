@@ -15,14 +15,21 @@ use crate::{Outcome, library};
 const USUAL: usize = 20;
 const CLUSTERS_IN_FOLDER: usize = 10;
 
+// These inputs take long to write, so only the rows that need them do.
+const RUNNING: [&str; 3] = ["running.xml", "changed.xml", "recovery.xml"];
+const PRINTED: [&str; 3] = ["cib.crm", "pcs.txt", "playbook.yml"];
+
 // Pacemaker's tools for the same jobs. In all commands, `+` stands for a space within an argument.
 const VERIFY: &str = "crm_verify -x cib.xml";
 const VERIFY_EACH: &str = "find folder -name cib.xml -exec crm_verify -x {} ;";
+const COLD_START_EACH: &str = "find folder -name cib.xml -exec crm_simulate -Rx {} ;";
+const MONITOR_EACH: &str = "find folder -name cib.xml -exec env CIB_file={} crm_mon -1 ;";
+const PREDICT_RECOVERY: &str = "crm_simulate -Rx recovery.xml";
 const COLD_START: &str = "crm_simulate -Rx cib.xml";
 const NODE_FAILS: &str = "crm_simulate -Rx running.xml --node-fail=n1";
 const PREDICT: &str = "crm_simulate -Rx changed.xml";
 const COMPARE: &str = "crm_diff -o running.xml -n changed.xml";
-const COMPARE_EQUAL: &str = "crm_diff -o cib.xml -n cib.xml";
+const COMPARE_EQUAL: &str = "crm_diff -o cib.xml -n equal.xml";
 const MONITOR: &str = "env CIB_file=running.xml crm_mon -1";
 const QUERY: &str = "env CIB_file=cib.xml cibadmin --query";
 /// Adds only one device, and no ban. Without a network, pcs cannot look for the nodes.
@@ -81,10 +88,30 @@ const FEATURES: &[Feature] = &[
     ),
     (
         "cib.xml",
-        "cib-lint diff cib.xml cib.xml",
+        "cib-lint diff cib.xml equal.xml",
         "",
         COMPARE_EQUAL,
     ),
+    (
+        "changed.xml",
+        "cib-lint diff running.xml change.sh",
+        "",
+        PREDICT,
+    ),
+    (
+        "recovery.xml",
+        "cib-lint diff running.xml recovery.xml",
+        "",
+        PREDICT_RECOVERY,
+    ),
+    (
+        "changed.xml",
+        "cib-lint --baseline=strict weakened",
+        "",
+        PREDICT,
+    ),
+    ("cib.xml", "cib-lint drill folder", "", COLD_START_EACH),
+    ("cib.xml", "cib-lint status folder", "", MONITOR_EACH),
     ("cib.xml", "cib-lint drill cib.xml", "text json", COLD_START),
     (
         "running.xml",
@@ -159,6 +186,12 @@ pub(super) fn add_rows(table: &Table, seed: u64, wanted: &str) -> Outcome<()> {
                 seed,
                 &table.first_build().join("cib-lint"),
             )?;
+        }
+        if rows.iter().any(|row| RUNNING.contains(&row.input)) {
+            write_running_files(&folder)?;
+        }
+        if rows.iter().any(|row| PRINTED.contains(&row.input)) {
+            write_printed_files(&folder)?;
         }
         for Row {
             name,
@@ -245,13 +278,9 @@ fn write_files(folder: &Path, variant: Variant, seed: u64, cib_lint: &Path) -> O
     fs::create_dir_all(folder)?;
     let write = |name: &str, text: &str| fs::write(folder.join(name), text);
 
-    // `crm_simulate` needs minutes to start a large cluster, so the result of an earlier run is kept.
     let cib = variant.cib(seed);
-    if !fs::read_to_string(folder.join("cib.xml")).is_ok_and(|earlier| earlier == cib) {
-        write("idle.xml", &cib)?;
-        start(&folder.join("idle.xml"), &folder.join("running.xml"))?;
-        fs::rename(folder.join("idle.xml"), folder.join("cib.xml"))?;
-    }
+    write("cib.xml", &cib)?;
+    write("equal.xml", &cib)?;
     for (base, spec, count) in [
         ("base.xml", "spec.toml", NODES.len()),
         ("base32.xml", "spec32.toml", 32),
@@ -269,10 +298,6 @@ fn write_files(folder: &Path, variant: Variant, seed: u64, cib_lint: &Path) -> O
         &lint.args(["--format=json", "cib.xml"]).run()?.stdout,
     )?;
 
-    let ban = r#"<constraints><rsc_location id="new-ban" rsc="ip0" node="n1" score="-INFINITY"/>"#;
-    let running = fs::read_to_string(folder.join("running.xml"))?;
-    write("changed.xml", &running.replacen("<constraints>", ban, 1))?;
-
     for number in 0..CLUSTERS_IN_FOLDER {
         let name = format!("folder/{number}");
         fs::create_dir_all(folder.join(&name))?;
@@ -281,7 +306,45 @@ fn write_files(folder: &Path, variant: Variant, seed: u64, cib_lint: &Path) -> O
             &variant.cib(seed + u64::try_from(number)?),
         )?;
     }
+    Ok(())
+}
 
+/// Writes the CIB of the running cluster, and changes to it.
+fn write_running_files(folder: &Path) -> Outcome<()> {
+    let write = |name: &str, text: &str| fs::write(folder.join(name), text);
+
+    // `crm_simulate` needs minutes to start a large cluster, so the result of an earlier run is kept.
+    let cib = fs::read_to_string(folder.join("cib.xml"))?;
+    if !fs::read_to_string(folder.join("started.xml")).is_ok_and(|earlier| earlier == cib) {
+        start(&folder.join("cib.xml"), &folder.join("running.xml"))?;
+        write("started.xml", &cib)?;
+    }
+
+    let ban = r#"<constraints><rsc_location id="new-ban" rsc="ip0" node="n1" score="-INFINITY"/>"#;
+    let running = fs::read_to_string(folder.join("running.xml"))?;
+    let changed = running.replacen("<constraints>", ban, 1);
+    write("changed.xml", &changed)?;
+    write("change.sh", "pcs constraint location ip0 avoids n1\n")?;
+    let threshold = |value| format!(r#"name="migration-threshold" value="{value}""#);
+    write(
+        "recovery.xml",
+        &running.replace(&threshold(3), &threshold(1)),
+    )?;
+
+    for (name, cib, settings) in [
+        ("strict", &running, "strict = true\n"),
+        ("weakened", &changed, "ignore = [\"fence-race\"]\n"),
+    ] {
+        fs::create_dir_all(folder.join(name))?;
+        write(&format!("{name}/cib.xml"), cib)?;
+        write(&format!("{name}/cib-lint.toml"), settings)?;
+    }
+    Ok(())
+}
+
+/// Writes the configuration as crm and pcs print it.
+fn write_printed_files(folder: &Path) -> Outcome<()> {
+    let write = |name: &str, text: &str| fs::write(folder.join(name), text);
     let tool = |command: &str| -> Outcome<String> {
         let call = Invocation::new("unshare")
             .env("CIB_file", "cib.xml")

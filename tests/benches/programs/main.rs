@@ -7,7 +7,7 @@
 //! | option | effect |
 //! |---|---|
 //! | `--seed=N` | generates other clusters; profile with the default, and report figures for another |
-//! | `--rows=TEXT` | measures only the features whose row contains this text, such as `large healthy` or `export` |
+//! | `--rows=TEXT` | measures only the features whose row contains this text, such as `large healthy` or `export`; or the `scaling` rows |
 //!
 //! It needs root, because crm and pcs run without a network. Each figure is the best of several runs. Other load hardly
 //! affects CPU time, but wall-clock time needs an idle machine.
@@ -21,6 +21,7 @@ mod features;
 mod library;
 mod measure;
 mod running;
+mod scaling;
 mod seeded;
 mod shapes;
 mod simulations;
@@ -65,6 +66,9 @@ fn compare(arguments: &[&OsString]) -> Outcome<()> {
     let temporary = tempfile::tempdir()?;
     let table = Table::start(builds);
     features::add_rows(&table, seed, wanted.unwrap_or_default())?;
+    if wanted.is_none_or(|text| text == scaling::LABEL) {
+        scaling::add_rows(&table, seed, &temporary.path().join("scaling"))?;
+    }
     if wanted.is_none() {
         simulations::add_rows(&table, temporary.path())?;
         shapes::add_rows(&table, temporary.path())?;

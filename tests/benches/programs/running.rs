@@ -38,3 +38,17 @@ pub(crate) fn start(idle: &Path, running: &Path) -> Outcome<()> {
     }
     Ok(fs::write(running, text)?)
 }
+
+/// Returns the CIB of a running cluster as a scheduler input at a time. Its first monitors with this `interval` have `failures`.
+pub(crate) fn scheduler_input(cib: &str, time: usize, interval: &str, failures: usize) -> String {
+    let result = |code| format!(r#"rc-code="{code}" op-status="0" interval="{interval}""#);
+    let text = cib
+        .replacen("<cib ", &format!(r#"<cib execution-date="{time}" "#), 1)
+        .replacen(&result(0), &result(7), failures);
+    // `crm_simulate` records the present time.
+    let parts: Vec<_> = text
+        .split(r#"last-rc-change=""#)
+        .map(|part| part.trim_start_matches(char::is_numeric))
+        .collect();
+    parts.join(&format!(r#"last-rc-change="{time}"#))
+}

@@ -9,7 +9,7 @@ use cib_tests::large_cib;
 use cib_tests::run::Invocation;
 
 use crate::Outcome;
-use crate::running::start;
+use crate::running::{scheduler_input, start};
 use crate::table::{LINT, Table};
 
 pub(super) fn add_rows(table: &Table, folder: &Path) -> Outcome<()> {
@@ -62,22 +62,7 @@ fn add_history_row(table: &Table, cib: &str, folder: &Path) -> Outcome<()> {
     let mut log = fs::File::create(folder.join("pacemaker.log"))?;
     for at in 0..4000 {
         let second = 20 * at;
-        let text = cib.replacen(
-            "<cib ",
-            &format!(r#"<cib execution-date="{}" "#, START + second),
-            1,
-        );
-        let text = text.replacen(
-            r#"rc-code="0" op-status="0" interval="10000""#,
-            r#"rc-code="7" op-status="0" interval="10000""#,
-            at % 2,
-        );
-        // `crm_simulate` records the present time.
-        let parts: Vec<_> = text
-            .split(r#"last-rc-change=""#)
-            .map(|part| part.trim_start_matches(char::is_numeric))
-            .collect();
-        let text = parts.join(&format!(r#"last-rc-change="{}"#, START + second));
+        let text = scheduler_input(cib, START + second, "10000", at % 2);
         fs::write(folder.join(format!("pe-input-{at}")), text)?;
         let time = format!(
             "Jun 01 {:02}:{:02}:{:02}",

@@ -13,6 +13,7 @@ use crate::cli::{CommandResult, EXIT_CLEAN, settings};
 use crate::explain;
 use crate::linter::selector::{OWN, RuleSelector, missing_fencing_hint};
 use crate::render::TerminalOptions;
+use crate::text::json::write_pretty;
 use crate::text::sanitize::plain;
 use crate::text::terminal::{Style, wrap_words};
 
@@ -234,8 +235,7 @@ fn json(rules: &[&'static Rule], out: &mut dyn Write) -> io::Result<()> {
         schema: 1,
         rules: rules.collect(),
     };
-    serde_json::to_writer_pretty(&mut *out, &list)?;
-    writeln!(out)
+    write_pretty(&list, out)
 }
 
 #[derive(Serialize)]

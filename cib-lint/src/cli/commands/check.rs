@@ -77,7 +77,8 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     // Lint all clusters.
     let run_scopes: Vec<_> = scopes
         .iter()
-        .map(|scope| run_scope(scope, &scopes))
+        .zip(scope::are_inherited(&scopes))
+        .map(|(scope, is_inherited)| run_scope(scope, is_inherited))
         .collect();
     // A report without files still lists the rules.
     let no_files = [Job {
@@ -178,13 +179,12 @@ fn report_stream(args: &LintArgs, jobs: &[Job<InputFile>]) -> Stream {
     }
 }
 
-fn run_scope<'s>(scope: &'s SettingsScope, all: &[SettingsScope]) -> Scope<'s> {
+fn run_scope(scope: &SettingsScope, is_inherited: bool) -> Scope<'_> {
     let args = &scope.args;
-    // The clusters that inherit an allow may need it.
-    let is_inherited = all.iter().any(|other| other.extends(scope));
     Scope {
         linter: &scope.linter,
         detail: scope.detail(),
+        // The clusters that inherit an allow may need it.
         settings: scope.settings.as_ref().filter(|_| !is_inherited),
         gate: Gate {
             fail_on: args.fail_on.map(Into::into).or(Gate::default().fail_on),

@@ -185,6 +185,10 @@ fn diagnose(
             is_verbose: args.verbose,
             fencing_history,
             lists_events: args.format == StatusFormat::Json,
+            draws_timeline: args
+                .report
+                .formats(args.format)
+                .any(|format| format == StatusFormat::Html),
             ..defaults
         }
     };

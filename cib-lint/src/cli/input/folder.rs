@@ -11,6 +11,7 @@ use foldhash::HashSet;
 use super::archive::Archive;
 use super::copies::{self, Copies, SkippedCopy};
 use super::found::{self, FoundFile};
+use super::long_logs::is_long_log;
 use super::{Input, InputError, InputFile, unreadable};
 use crate::input::{InputRejection, Note, host};
 use crate::names;
@@ -111,6 +112,10 @@ pub(super) fn read(mut paths: Vec<PathBuf>, depth: Discovery) -> Folder {
     for path in paths {
         if is_archive(&path) {
             archives.push(path);
+            continue;
+        }
+        if is_long_log(&path) {
+            log::debug!("{}: skipped as a log", path.display());
             continue;
         }
 

@@ -35,7 +35,7 @@ impl<'a> SearchSettings<'a> {
             .and_then(|checkout| checkout.in_working_tree(file.parent()?));
         let place = original.filter(|folder| folder.is_dir());
         settings::find(&self.args.settings, place.as_deref().unwrap_or(file))
-            .and_then(|path| Settings::read(path).ok())
+            .and_then(|path| Settings::read_cached(&path, &self.args.settings.cache).ok())
             .is_some_and(|settings| settings.config.has_whole_crm_files)
     }
 
@@ -68,7 +68,9 @@ impl<'a> SearchSettings<'a> {
     /// An invalid settings file excludes nothing. It is reported when its clusters are checked.
     fn compile(&self, file: &Path) -> Option<Gitignore> {
         let (folder, lines) = if self.args.exclude.is_empty() {
-            let exclusions = Settings::read(file).ok()?.exclude;
+            let exclusions = Settings::read_cached(file, &self.args.settings.cache)
+                .ok()?
+                .exclude;
             (exclusions.folder, exclusions.patterns)
         } else {
             (PathBuf::new(), self.args.exclude.clone())

@@ -4,15 +4,20 @@ use std::path::{Path, PathBuf};
 
 use super::{NAME, is_settings_file, relative_path};
 use crate::report::not_checked::{Cause, NotChecked, Omission, Topic};
-use crate::settings::Settings;
 use crate::settings::files::ChainedFile;
 use crate::settings::files::{is_same_file, shortest_path};
+use crate::settings::{Settings, SettingsCache};
 use crate::text::sanitize::plain;
 
 /// Returns the entry for the nearest file that these settings hide. `is_strict` tells whether it fails the run.
-pub(super) fn entry(settings: &Settings, is_strict: bool) -> Option<NotChecked> {
+pub(super) fn entry(
+    settings: &Settings,
+    cache: &SettingsCache,
+    is_strict: bool,
+) -> Option<NotChecked> {
     let mut files = settings.chain.iter();
-    let (own, (outer, lost)) = files.find_map(|own| Some((own, hidden_by(own, settings)?)))?;
+    let (own, (outer, lost)) =
+        files.find_map(|own| Some((own, hidden_by(own, settings, cache)?)))?;
     let message = format!(
         "{lost} in `{}`, which this file hides",
         plain(&outer.to_string_lossy())
@@ -34,7 +39,11 @@ pub(super) fn entry(settings: &Settings, is_strict: bool) -> Option<NotChecked> 
 }
 
 /// Returns the nearest file above `own` that demands more than the settings do, and names what that is.
-fn hidden_by(own: &ChainedFile, settings: &Settings) -> Option<(PathBuf, &'static str)> {
+fn hidden_by(
+    own: &ChainedFile,
+    settings: &Settings,
+    cache: &SettingsCache,
+) -> Option<(PathBuf, &'static str)> {
     let stands_alone = |file: &ChainedFile| file.extends == Some(false);
     let mut inner = own.path.clone();
     if stands_alone(own) {
@@ -54,7 +63,7 @@ fn hidden_by(own: &ChainedFile, settings: &Settings) -> Option<(PathBuf, &'stati
         if own.skipped.iter().any(|path| is_same_file(path, &inner)) {
             continue;
         }
-        let Ok(outer) = Settings::read(&inner) else {
+        let Ok(outer) = Settings::read_cached(&inner, cache) else {
             return Some((inner, "the invalid settings"));
         };
         if let Some(lost) = lost_settings(settings, &outer) {

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 
 use cib_model::SourceFile;
 use cib_model::input::FileKind;
+use foldhash::HashSet;
 
 use super::hidden;
 use crate::cli::args::{Format, LintArgs, SettingsArgs, Target};
@@ -17,7 +18,6 @@ use crate::linter::{Config, Detail, Linter};
 use crate::report::not_checked::NotChecked;
 use crate::run::Job;
 use crate::settings::Settings;
-use crate::settings::files::is_same_file;
 use crate::settings::values::conflicting_profiles;
 use crate::system::privacy;
 
@@ -151,7 +151,9 @@ impl SettingsScope {
         if let Some(path) = path {
             privacy::record_file(path);
         }
-        let settings = path.map(Settings::read).transpose()?;
+        let settings = path
+            .map(|path| Settings::read_cached(path, &args.settings.cache))
+            .transpose()?;
         if let Some(settings) = &settings {
             settings::apply(settings, &mut args);
         }
@@ -165,7 +167,7 @@ impl SettingsScope {
 
         let hidden = match &settings {
             Some(settings) if args.settings.config.is_none() => {
-                hidden::entry(settings, args.strict)
+                hidden::entry(settings, &args.settings.cache, args.strict)
             }
             _ => None,
         };
@@ -208,15 +210,22 @@ impl SettingsScope {
             Detail::All
         }
     }
+}
 
-    /// Returns whether the settings of this scope inherit those of another.
-    pub(in crate::cli) fn extends(&self, other: &Self) -> bool {
-        let Some(file) = &other.settings else {
-            return false;
-        };
-        let mut included = self.included.iter();
-        included.any(|path| is_same_file(path, Path::new(file.name())))
-    }
+/// Returns for each scope whether another one inherits its settings.
+pub(in crate::cli) fn are_inherited(scopes: &[SettingsScope]) -> Vec<bool> {
+    let included = scopes.iter().flat_map(|scope| &scope.included);
+    let included: HashSet<_> = included
+        .filter_map(|path| path.canonicalize().ok())
+        .collect();
+    let is_inherited = |scope: &SettingsScope| {
+        let file = scope
+            .settings
+            .as_ref()
+            .map(|file| Path::new(file.name()).canonicalize());
+        file.is_some_and(|path| path.is_ok_and(|path| included.contains(&path)))
+    };
+    scopes.iter().map(is_inherited).collect()
 }
 
 /// Lets the flags override the settings of a file.

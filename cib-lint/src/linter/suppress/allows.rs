@@ -31,12 +31,16 @@ impl Review {
     pub fn report_unused(&mut self, linter: &Linter, settings: &SourceFile) {
         let rule = reading::ALLOW_WITHOUT_EFFECT;
         let secrets = Secrets::of(std::slice::from_ref(settings));
+        let allows = &linter.config().allows;
+        let unused = self.unused_allows.iter().filter_map(|at| allows.get(*at));
+        // An inherited entry is not reported.
+        let unused: Vec<_> = unused.filter(|allow| allow.place.is_some()).collect();
+        if unused.is_empty() {
+            return;
+        }
+
         let mut subjects: HashMap<_, BTreeSet<_>> = HashMap::default();
-        for finding in self
-            .report
-            .findings()
-            .filter(|_| !self.unused_allows.is_empty())
-        {
+        for finding in self.report.findings() {
             let objects = finding.affected().into_iter();
             subjects
                 .entry(finding.rule.id)
@@ -44,9 +48,8 @@ impl Review {
                 .extend(objects.map(|object| &*object.id));
         }
 
-        let allows = &linter.config().allows;
-        let unused = self.unused_allows.iter().filter_map(|at| allows.get(*at));
         let findings: Vec<_> = unused
+            .into_iter()
             .filter_map(|allow| {
                 let finding = allow.unused_finding(subjects.get(allow.rule.id))?;
                 Some(linter.report_ineffective_allow(finding, settings, &secrets))

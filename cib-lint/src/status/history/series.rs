@@ -42,6 +42,8 @@ pub(super) struct Header {
     pub(super) rival: Option<String>,
     /// Whether the numbers of the files show that the one before is missing.
     pub(super) skips_a_number: bool,
+    /// The ids of all primitives.
+    pub(super) resources: BTreeSet<String>,
     identity: Identity,
     members: Vec<String>,
     /// The nodes that have left, and whether each is unclean.
@@ -87,6 +89,11 @@ impl Header {
                 .is_none_or(|it| it.get() != Ok(false)),
             rival: None,
             skips_a_number: false,
+            resources: cluster
+                .primitives()
+                .iter()
+                .map(|it| it.id().to_owned())
+                .collect(),
             identity: Identity::from_cib(cib),
             members: cluster
                 .members()

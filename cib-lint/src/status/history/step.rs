@@ -1,16 +1,10 @@
-//! Reduces a series to its differences, with only a few inputs in memory at a time.
-
-use cib_model::value::DateTime;
+//! The difference between an input and the one before it.
 
 use super::event::{Event, EventKind, Source};
 use super::moment::{Moment, Presence};
 use super::reaction::Reason;
-use super::series::{Header, Series};
+use super::series::Series;
 use super::{changes, events, gap};
-use crate::linter::threads;
-
-/// The number of inputs that are read in parallel.
-const BATCH: usize = 64;
 
 /// What is new in one input.
 #[derive(Default)]
@@ -37,45 +31,8 @@ pub(super) struct Step {
     pub(super) migrated: Vec<String>,
 }
 
-/// Returns one step for each input, and a last one with the actions whose result is in no file.
-pub(super) fn steps(series: &Series<'_>, headers: &[Header], now: DateTime) -> Vec<Step> {
-    let mut steps = Vec::new();
-    let mut last = None;
-    for batch in headers.chunks(BATCH) {
-        let indexes: Vec<_> = (0..batch.len()).collect();
-        let read = |at: &usize| {
-            series.with_cluster(batch[*at].file, |cluster| {
-                Moment::new(&batch[*at], cluster, now)
-            })
-        };
-
-        for new in threads::map(threads::available(), &indexes, || read)
-            .into_iter()
-            .flatten()
-        {
-            steps.push(Step::new(series, last.as_ref(), &new));
-            last = Some(new);
-        }
-    }
-
-    if let Some(last) = last {
-        let events = if last.time.is_some() {
-            last.reaction.planned
-        } else {
-            Vec::new()
-        };
-        steps.push(Step {
-            file: last.header.file,
-            lacks_predecessor: true,
-            events,
-            ..Step::default()
-        });
-    }
-    steps
-}
-
 impl Step {
-    fn new(series: &Series<'_>, old: Option<&Moment<'_>>, new: &Moment<'_>) -> Self {
+    pub(super) fn new(series: &Series<'_>, old: Option<&Moment<'_>>, new: &Moment<'_>) -> Self {
         let gap = old.and_then(|old| gap::between(old, new, &series.absent_nodes));
         let predecessor = old.filter(|_| gap.is_none());
         let mut step = Self {
@@ -108,6 +65,16 @@ impl Step {
         step.add_decisions(predecessor, new);
         step.add_services(predecessor, new);
         step
+    }
+
+    /// Returns the step after the last input, with the actions whose result is in no file.
+    pub(super) fn after(last: &Moment<'_>) -> Self {
+        Self {
+            file: last.header.file,
+            lacks_predecessor: true,
+            events: last.time.map_or_default(|_| last.reaction.planned.clone()),
+            ..Self::default()
+        }
     }
 
     /// Records what the scheduler wants to do, and which of that is new.

@@ -32,6 +32,10 @@ pub fn parse<P: Parser>(arguments: &[OsString], common: &[&str]) -> Result<P, cl
             .try_get_matches_from(arguments)?;
     }
     P::try_parse_from(arguments).map_err(|error| {
+        // `--version` is no mistake, and each explanation would define all commands again.
+        if error.kind() == ErrorKind::DisplayVersion {
+            return error;
+        }
         misplaced_command(P::command(), arguments, &error)
             .unwrap_or_else(|| tips::improve(&P::command(), arguments, error))
     })

@@ -1,7 +1,8 @@
 //! `cib-lint status --history`.
 
 use super::{START_FAILED, edited, fields, fixture, validated};
-use crate::support::sandbox::Sandbox;
+use crate::support::running_cib::running;
+use crate::support::sandbox::{RunOutput, Sandbox};
 
 const REPORT: &[u8] = include_bytes!("../../status/report.tar.bz2");
 
@@ -62,4 +63,71 @@ fn refuses_one_input_and_several_clusters() {
         assert_eq!(result.code, 2, "{}", result.stderr);
         result.assert_stderr_has(message);
     }
+}
+
+/// Returns the history of a series with one input for each hour, for a period that begins after the sixth. Each state has
+/// the resources on `n1`. Asserts that a replay of all inputs, which HTML needs, gives the same text.
+fn recent_history(states: [(&str, &str); 8]) -> RunOutput {
+    // 2026-06-01T08:00Z, the time of the recorded operations.
+    const START: u32 = 1_780_300_800;
+    let sandbox = Sandbox::new(&[]);
+    let mut epoch = 1;
+    for (hour, (services, on_n1)) in (0..).zip(states) {
+        epoch += usize::from(hour > 0 && services != states[hour as usize - 1].0);
+        let time = START + 3600 * hour;
+        let mut cib = running(services, &[("n1", on_n1), ("n2", "sbd")])
+            .replace(r#" epoch="1""#, &format!(r#" epoch="{epoch}""#))
+            .replace(r#"num_updates="0""#, &format!(r#"num_updates="{hour}""#));
+        // A failed start, and the stop after it, are new in their input.
+        for result in [r#"call-id="2" rc-code="1""#, r#"call-id="3" rc-code="0""#] {
+            let at =
+                |time| format!(r#"{result} op-status="0" interval="0" last-rc-change="{time}""#);
+            cib = cib.replace(&at(START), &at(time));
+        }
+        sandbox.write(&format!("inputs/pe-input-{hour}"), input(&cib, time));
+    }
+
+    let command = [
+        "status",
+        "--history",
+        "--since=2026-06-01T13:45Z",
+        "--debug",
+        "inputs",
+    ];
+    let result = sandbox.run(&command);
+    let whole = sandbox.run(&[&command[..], &["-o", "html:history.html"]].concat());
+    whole.assert_stderr_lacks("history: starts at");
+    assert_eq!((result.code, &result.stdout), (whole.code, &whole.stdout));
+    result
+}
+
+const WEB: &str = "primitive web Dummy\nprimitive db Dummy\n";
+const HEALTHY: (&str, &str) = (WEB, "web db");
+
+#[test]
+fn period_needs_no_input_before_a_lull() {
+    let mut states = [HEALTHY; 8];
+    states[1] = (WEB, "web! db");
+    states[7] = (WEB, "web db!");
+    let result = recent_history(states);
+    result.assert_stderr_has("history: starts at inputs/pe-input-5");
+    result.assert_stdout_has("the start of db failed");
+}
+
+#[test]
+fn outage_that_reaches_into_the_period_is_whole() {
+    let mut states = [(WEB, "db"); 8];
+    states[..2].fill(HEALTHY);
+    states[2] = (WEB, "web! db");
+    let result = recent_history(states);
+    result.assert_stderr_has("history: starts at inputs/pe-input-1");
+    result.assert_stdout_has("10:00:00");
+}
+
+#[test]
+fn deleted_service_needs_the_inputs_before_it() {
+    let mut states = [("primitive db Dummy\n", "db"); 8];
+    states[..2].fill(HEALTHY);
+    states[2] = (WEB, "web! db");
+    recent_history(states).assert_stderr_has("history: starts at inputs/pe-input-1");
 }

@@ -202,12 +202,13 @@ impl<'v> Scheduler<'_, 'v> {
             }
             if let Some(exclusive) = &unit.exclusive {
                 let before = self.snapshot_scores(at);
-                for node in model
-                    .nodes
-                    .ids()
-                    .filter(|node| !exclusive.nodes.contains(node))
-                {
-                    self.scores[at].ban(node);
+                // Both are sorted. Each instance of a clone has all nodes, so a search for each would be too slow.
+                let mut allowed = &exclusive.nodes[..];
+                for node in model.nodes.ids() {
+                    match allowed {
+                        [first, rest @ ..] if *first == node => allowed = rest,
+                        _ => self.scores[at].ban(node),
+                    }
                 }
                 self.record_changes(at, before, Cause::Exclusive);
             }

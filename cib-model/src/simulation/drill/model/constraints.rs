@@ -210,6 +210,8 @@ fn apply_location_scores<'v>(
                 .exclusive
                 .get_or_insert_with(|| first.clone());
             exclusive.nodes.extend(scores.iter().map(|(node, _)| *node));
+            exclusive.nodes.sort_unstable();
+            exclusive.nodes.dedup();
         }
     }
 }

@@ -7,6 +7,7 @@ use crate::simulation::drill::index::NodeId;
 /// The only nodes on which a resource may run.
 #[derive(Debug, Clone)]
 pub(in crate::simulation::drill) struct ExclusiveNodes<'v> {
+    /// Sorted, without repetitions.
     pub(in crate::simulation::drill) nodes: Vec<NodeId>,
     /// The id of the first exclusive location constraint.
     pub(in crate::simulation::drill) constraint: &'v str,
