@@ -39,16 +39,24 @@ pub(crate) fn start(idle: &Path, running: &Path) -> Outcome<()> {
     Ok(fs::write(running, text)?)
 }
 
-/// Returns the CIB of a running cluster as a scheduler input at a time. Its first monitors with this `interval` have `failures`.
-pub(crate) fn scheduler_input(cib: &str, time: usize, interval: &str, failures: usize) -> String {
-    let result = |code| format!(r#"rc-code="{code}" op-status="0" interval="{interval}""#);
-    let text = cib
-        .replacen("<cib ", &format!(r#"<cib execution-date="{time}" "#), 1)
-        .replacen(&result(0), &result(7), failures);
+/// Returns the CIB of a running cluster as a scheduler input at a `time`. Its resources have run since `started`, and its first
+/// monitors with this `interval` now have `failures`.
+pub(crate) fn scheduler_input(
+    cib: &str,
+    [started, time]: [usize; 2],
+    interval: &str,
+    failures: usize,
+) -> String {
     // `crm_simulate` records the present time.
-    let parts: Vec<_> = text
+    let parts: Vec<_> = cib
         .split(r#"last-rc-change=""#)
         .map(|part| part.trim_start_matches(char::is_numeric))
         .collect();
-    parts.join(&format!(r#"last-rc-change="{time}"#))
+    let result = |code, time| {
+        format!(r#"rc-code="{code}" op-status="0" interval="{interval}" last-rc-change="{time}""#)
+    };
+    parts
+        .join(&format!(r#"last-rc-change="{started}"#))
+        .replacen("<cib ", &format!(r#"<cib execution-date="{time}" "#), 1)
+        .replacen(&result(0, started), &result(7, time), failures)
 }

@@ -110,7 +110,7 @@ fn write_history(folder: &Path, seed: u64) -> Outcome<()> {
     fs::create_dir_all(&history)?;
     for at in 0..4000 {
         let failures = usize::from(at % 6 == 1);
-        let text = scheduler_input(&cib, START + 600 * at, "30000", failures);
+        let text = scheduler_input(&cib, [START, START + 600 * at], "30000", failures);
         fs::write(history.join(format!("pe-input-{at}")), text)?;
     }
     let compress = ["-name", "pe-*", "-exec", "bzip2", "-1", "{}", "+"];

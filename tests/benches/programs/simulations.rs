@@ -62,7 +62,7 @@ fn add_history_row(table: &Table, cib: &str, folder: &Path) -> Outcome<()> {
     let mut log = fs::File::create(folder.join("pacemaker.log"))?;
     for at in 0..4000 {
         let second = 20 * at;
-        let text = scheduler_input(cib, START + second, "10000", at % 2);
+        let text = scheduler_input(cib, [START + second; 2], "10000", at % 2);
         fs::write(folder.join(format!("pe-input-{at}")), text)?;
         let time = format!(
             "Jun 01 {:02}:{:02}:{:02}",

@@ -11,7 +11,7 @@ use foldhash::HashSet;
 use super::archive::Archive;
 use super::copies::{self, Copies, SkippedCopy};
 use super::found::{self, FoundFile};
-use super::long_logs::is_long_log;
+use super::long_logs::LongLog;
 use super::{Input, InputError, InputFile, unreadable};
 use crate::input::{InputRejection, Note, host};
 use crate::names;
@@ -80,6 +80,23 @@ impl Folder {
         self.notes.push(Note::skipped(&name, message));
     }
 
+    /// Removes the long logs from `paths`, and notes those that were not read to the end.
+    fn remove_logs(&mut self, paths: &mut Vec<PathBuf>) {
+        paths.retain(|path| {
+            let Some(extent) = LongLog::of(path) else {
+                return true;
+            };
+            log::debug!("{}: skipped as a log", path.display());
+            if extent == LongLog::Part {
+                self.skip(
+                    path,
+                    "is a long log, which is not searched for configuration",
+                );
+            }
+            false
+        });
+    }
+
     /// Adds an archive. It is skipped if the folder has a CIB, unless its name suggests a CIB.
     fn add_archive(&mut self, path: &Path) {
         if self.has_cib() && !names::is_named_like_configuration(path) {
@@ -106,19 +123,11 @@ pub(super) fn read(mut paths: Vec<PathBuf>, depth: Discovery) -> Folder {
     let mut folder = Folder::default();
     let mut texts = Vec::new();
     let mut outputs = Vec::new();
-    let mut archives = Vec::new();
     let has_cib_name = paths.iter().any(|it| names::is_named_like_cib(it));
+    let archives: Vec<_> = paths.extract_if(.., |path| is_archive(path)).collect();
+    folder.remove_logs(&mut paths);
 
     for path in paths {
-        if is_archive(&path) {
-            archives.push(path);
-            continue;
-        }
-        if is_long_log(&path) {
-            log::debug!("{}: skipped as a log", path.display());
-            continue;
-        }
-
         let bytes = Input::Found(path.clone()).bytes();
         let omission = bytes
             .as_ref()

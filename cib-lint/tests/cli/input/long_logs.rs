@@ -6,6 +6,7 @@ use crate::support::sandbox::{RunOutput, Sandbox};
 
 const LINE: &str = "Jan 03 18:14:00.123 oak pacemaker-controld  [812] (crm_update_peer_proc) \tinfo: Node fir[2] is now online\n";
 const COMMAND: &str = "[root@oak ~]# pcs property set stonith-enabled=false\n";
+const LISTED: &str = "is a long log, which is not searched";
 const SKIPPED: &str = "skipped as a log";
 
 fn lint_folder(name: &str, log: &[u8]) -> RunOutput {
@@ -25,6 +26,7 @@ fn skips_a_long_log() {
     ] {
         let result = lint_folder(name, bytes);
         result.assert_stderr_has(SKIPPED);
+        result.assert_stderr_lacks(LISTED);
         assert_eq!(result.code, 0, "{result:?}");
     }
 }
@@ -32,16 +34,34 @@ fn skips_a_long_log() {
 #[test]
 fn checks_a_command_among_log_lines() {
     let (few, many) = (LINE.repeat(5), LINE.repeat(400));
-    for (name, text) in [
-        ("pacemaker.log", format!("{few}{COMMAND}{few}")),
-        ("pacemaker.log", format!("{few}{COMMAND}{many}")),
-        ("pacemaker.log", format!("{many}{COMMAND}")),
-        ("ticket.txt", format!("{many}{COMMAND}{many}")),
+    for (name, bytes) in [
+        ("pacemaker.log", format!("{few}{COMMAND}{few}").into_bytes()),
+        ("putty.log", format!("{many}{COMMAND}{many}").into_bytes()),
+        (
+            "pacemaker.log.gz",
+            gzip(format!("{many}{COMMAND}").as_bytes()),
+        ),
+        ("ticket.txt", format!("{many}{COMMAND}{many}").into_bytes()),
     ] {
-        let result = lint_folder(name, text.as_bytes());
+        let result = lint_folder(name, &bytes);
         result.assert_stderr_lacks(SKIPPED);
         result.assert_stdout_has("[fencing-disabled]");
     }
+}
+
+#[test]
+fn lists_a_log_whose_middle_is_not_read() {
+    let many = LINE.repeat(11_000);
+    let result = lint_folder("pacemaker.log", format!("{many}{COMMAND}{many}").as_bytes());
+    result.assert_stderr_has(LISTED);
+    assert_eq!(result.code, 0, "{result:?}");
+}
+
+#[test]
+#[ignore = "slow: large input"]
+fn checks_a_command_at_the_end_of_a_long_log() {
+    let result = lint_folder("pacemaker.log", (LINE.repeat(11_000) + COMMAND).as_bytes());
+    result.assert_stdout_has("[fencing-disabled]");
 }
 
 #[test]
