@@ -1,7 +1,8 @@
 //! Runs the rules on source files and builds the report.
 //!
 //! Every lint starts at [`Linter::lint`]. From there, [`clusters`] sorts the sources, [`loading`] or [`translated`] picks the
-//! XML of each [`LoadedFile`] that the rules see, and [`running`] calls the rules and orders the steps for one CIB. [`run`](crate::run) has the steps that follow.
+//! XML of each [`LoadedFile`] that the rules see, and [`running`] calls the rules and orders the steps for one CIB.
+//! [`run`](crate::run) has the steps that follow.
 //!
 //! | module | contents |
 //! |---|---|
@@ -73,6 +74,7 @@ pub use config::Config;
 use diagnostic::Diagnostic;
 use foldhash::HashSet;
 pub use options::{Detail, LintOptions};
+#[cfg(feature = "archives")]
 pub(crate) use read_errors::foreign_xml;
 use review::Review;
 use threads::Processors;

@@ -12,8 +12,10 @@ use super::side::ComparisonMode;
 #[cfg(feature = "cli")]
 use super::{Change, ChangeKind, Object, consequences::findings::describe_finding};
 use super::{CompareError, Consequence, DiffReport};
+#[cfg(feature = "cli")]
+use crate::linter::LintOptions;
+use crate::linter::Linter;
 use crate::linter::project::{Project, cibs, ensure_comparable, invalid_yaml, unreadable_parts};
-use crate::linter::{LintOptions, Linter};
 
 const CONVERSION: &str = "it converts characters to UTF-8 that cannot be read in the baseline";
 

@@ -2,8 +2,8 @@
 
 use cib_model::input::{FileId, OtherFormat};
 use cib_model::text::SyntaxError;
-use cib_model::xml::{Root, XmlRecovery};
-use cib_model::{SourceFile, Span, XmlError, parse};
+use cib_model::xml::XmlRecovery;
+use cib_model::{SourceFile, Span, XmlError};
 use cib_rules::finding::Finding;
 use cib_rules::{Label, Subject};
 
@@ -63,9 +63,10 @@ pub(super) fn foreign_document(
 }
 
 /// Returns the finding for well-formed XML that neither is a CIB nor contains one.
+#[cfg(feature = "archives")]
 pub(crate) fn foreign_xml(source: &SourceFile) -> Option<Finding> {
-    let parsed = parse(source).ok()?;
-    if parsed.root != Root::Unknown {
+    let parsed = cib_model::parse(source).ok()?;
+    if parsed.root != cib_model::xml::Root::Unknown {
         return None;
     }
     foreign_document(source, Some(parsed.root_tag), &XmlRecovery::of(source))

@@ -128,9 +128,9 @@ fn cibadmin_matches_modelled_version_check() {
         ] {
             let [admin_epoch, epoch, updates] = cluster;
             let version =
-                format!(r#"epoch="{epoch}" num_updates="{updates}" admin_epoch="{admin_epoch}""#);
+                format!(r#"admin_epoch="{admin_epoch}" epoch="{epoch}" num_updates="{updates}""#);
             let moved =
-                base(None).replace(r#"epoch="5" num_updates="7" admin_epoch="0""#, &version);
+                base(None).replace(r#"admin_epoch="0" epoch="5" num_updates="7""#, &version);
             moved.assert_has(&version);
             let file = CibFile::with(moved.as_bytes()).unwrap();
             let expected = match check_version(&patch, cluster, cib_tests::pacemaker_release()) {

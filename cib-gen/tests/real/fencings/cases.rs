@@ -1,8 +1,9 @@
 //! Generates clusters whose devices should fence one guest, written in the many ways that users write them.
 
+use std::fmt::Write as _;
+
 use cib_tests::pacemaker_release;
 use cib_tests::random::Random;
-use cib_tests::xml::{CibXml, PrimitiveXml, level};
 
 /// A node, with its machine in `tests/fencings/machines.sh`.
 #[derive(Clone, Copy)]
@@ -231,21 +232,39 @@ fn add_options(device: &mut Device, guest: Guest, random: &mut Random) {
 
 /// Returns the CIB of a running cluster. The devices have the ids `d0`, `d1` and so on.
 pub(super) fn cib(guest: Guest, devices: &[Device], levels: &[&str], action: &str) -> String {
-    let (node, release) = (guest.node, pacemaker_release().to_string());
-    let mut cib = CibXml::with_nodes(&["node1", node])
-        .attribute("validate-with", "pacemaker-3.2")
-        .attribute("dc-uuid", 1)
-        .options(&[("dc-version", &release), ("stonith-action", action)])
-        .online();
+    let (node, release) = (guest.node, pacemaker_release());
+
+    let mut resources = String::new();
     for (at, Device { agent, parameters }) in devices.iter().enumerate() {
-        let pairs = Vec::from_iter(parameters.iter().map(|(name, value)| (&**name, &**value)));
-        let device = PrimitiveXml::new(&format!("d{at}"), &format!("stonith:{agent}"));
-        cib = cib.resources(device.parameters(&pairs));
+        writeln!(resources, r#"<primitive id="d{at}" class="stonith" type="{agent}"><instance_attributes id="d{at}-p">"#).unwrap();
+        for (name, value) in parameters {
+            writeln!(
+                resources,
+                r#"  <nvpair id="d{at}-{name}" name="{name}" value="{value}"/>"#
+            )
+            .unwrap();
+        }
+        resources += "</instance_attributes></primitive>\n";
     }
-    let target = format!(r#"target="{node}""#);
+
+    let mut topology = String::new();
     for (index, devices) in (1..).zip(levels) {
-        let level = level(&format!("l{index}"), &target, index, devices);
-        cib = cib.section("fencing-topology", level);
+        writeln!(
+            topology,
+            r#"<fencing-level id="l{index}" target="{node}" index="{index}" devices="{devices}"/>"#
+        )
+        .unwrap();
     }
-    cib.to_string()
+
+    let online = r#"in_ccm="true" crmd="online" join="member" expected="member""#;
+    format!(
+        r#"<cib validate-with="pacemaker-3.2" admin_epoch="0" epoch="1" num_updates="0" have-quorum="1" dc-uuid="1"><configuration>
+<crm_config><cluster_property_set id="cib-bootstrap-options">
+  <nvpair id="release" name="dc-version" value="{release}"/><nvpair id="action" name="stonith-action" value="{action}"/>
+</cluster_property_set></crm_config>
+<nodes><node id="1" uname="node1"/><node id="2" uname="{node}"/></nodes>
+<resources>{resources}</resources><constraints/><fencing-topology>{topology}</fencing-topology>
+</configuration><status><node_state id="1" uname="node1" {online}/><node_state id="2" uname="{node}" {online}/></status></cib>
+"#
+    )
 }
